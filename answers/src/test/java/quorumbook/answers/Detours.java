@@ -80,7 +80,8 @@ final class Detours {
     private boolean watchesServersSettle() throws InterruptedException {
         Attempt attempt = learner.session().attempt();
         return Eventually.holds(
-                WATCHING, () -> learner.session().isAtRest() && attempt.lab().isAtRest(attempt.bench()));
+                WATCHING,
+                () -> learner.session().hasClusterSettled() && attempt.lab().isAtRest(attempt.bench()));
     }
 
     private String withValuesFromScreen(String line) {

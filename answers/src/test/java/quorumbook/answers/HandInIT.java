@@ -193,7 +193,7 @@ class HandInIT {
         }
         assertThat(outcomes(graded.report())).as(story).isEqualTo(outcomes(atPrompt));
         assertThat(graded.limits()).as(story).isEmpty();
-        assertThat(PromptVerdict.in(handIn)).as(story).isEqualTo(PromptVerdict.of(atPrompt, true));
+        assertThat(PromptVerdict.readFrom(handIn)).as(story).isEqualTo(PromptVerdict.of(atPrompt, true));
         return both;
     }
 

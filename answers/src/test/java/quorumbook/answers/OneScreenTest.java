@@ -41,7 +41,7 @@ class OneScreenTest {
             if (answer.caughtBy().isPresent()) {
                 Report report = withFileNames(answer);
                 Page above = new CheckProgress()
-                        .next(report, CheckProgress.LastCase.UNKNOWN)
+                        .compareAndRemember(report, CheckProgress.LastCase.UNKNOWN)
                         .then(Measurements.of(answer.lab(), report));
                 Page page = above.then(ScreenVerdict.of(report, any -> List.of(100), NextSteps.DEFAULT, above));
                 failures++;

@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.PromptVerdict;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.input.InputReader;
 
 /** Commit 1aa6a30c wrote these hand-ins and grades. Never regenerate them: users have such files. Ana has created two of three znodes. */
@@ -52,7 +52,7 @@ class ReleasedHandInTest extends Listening {
 
     @Test
     void theVerdictOfThePromptIsRead() throws IOException {
-        assertThat(PromptVerdict.in(Files.readString(TREE)))
+        assertThat(PromptVerdict.readFrom(Files.readString(TREE)))
                 .contains(new PromptVerdict(
                         false, List.of("tree-has-its-znodes"), List.of("root-was-kept", "old-branch-is-gone")));
     }
@@ -61,19 +61,19 @@ class ReleasedHandInTest extends Listening {
     void failedAndStoppedLinesAreRecognized() throws IOException {
         assertThat(inputs(TREE))
                 .containsSubsequence(
-                        new Typed("zk create $root/$stock/$apples $applecount", new Fact.Failed()),
-                        new Typed("zk create $root/$stock/$apples $applecount"),
-                        new Typed("/await deleted $root/$old"),
-                        new Typed(
+                        new RecordedInput("zk create $root/$stock/$apples $applecount", new Fact.Failed()),
+                        new RecordedInput("zk create $root/$stock/$apples $applecount"),
+                        new RecordedInput("/await deleted $root/$old"),
+                        new RecordedInput(
                                 "Thread.sleep(600_000) // Ctrl-C // stopped after 4 s",
                                 new Fact.Stopped(Duration.ofSeconds(4))));
         assertThat(inputs(RELEASED.resolve("stopped-tool.jsh")))
-                .containsExactly(new Typed(
+                .containsExactly(new RecordedInput(
                         "kafka-console-consumer --topic $clicks --group readers",
                         new Fact.Stopped(Duration.ofSeconds(21))));
     }
 
-    private static List<Typed> inputs(Path file) throws IOException {
+    private static List<RecordedInput> inputs(Path file) throws IOException {
         String text = Files.readString(file);
         return EndMarks.read(text, InputReader.WITHOUT_JSHELL.inputs(text));
     }

@@ -44,16 +44,16 @@ public final class AttemptSession {
     private final long seed;
     private final Given given;
     private final SessionListener listener;
-    private final Checking checking;
+    private final Checking checkRunner;
     private final TimelineEvents timelineEvents = new TimelineEvents();
-    private final TypedLines typed = new TypedLines();
-    private final UntypedChanges changes = new UntypedChanges(typed);
+    private final TypedLines typedLines = new TypedLines();
+    private final UntypedChanges changes = new UntypedChanges(typedLines);
     private final CleanUpWait cleanUp = new CleanUpWait();
     private final SessionReplicas replicas = new SessionReplicas(this);
     private volatile boolean started;
     private volatile boolean serversDeferred;
     private volatile Optional<String> infrastructureFailure = Optional.empty();
-    private volatile boolean isTrying;
+    private volatile boolean isRunningTryCommand;
     private Instant lastLineEnd = Instant.MIN;
 
     /** @param lab empty for a session that only runs Java, without servers */
@@ -63,7 +63,7 @@ public final class AttemptSession {
         this.seed = seed;
         this.given = lab.map(each -> each.given(seed)).orElse(new Given(0, Map.of()));
         this.listener = listener;
-        this.checking = new Checking(host, listener);
+        this.checkRunner = new Checking(host, listener);
     }
 
     /** Ends the host's current session and prepares the cluster in the background. Called automatically at the first use. */
@@ -143,7 +143,7 @@ public final class AttemptSession {
             serversDeferred = false;
             host.activate(this, lab, seed);
         }
-        if (isWelcome() && screen().isAttended() && preparing().isPresent()) {
+        if (isWelcome() && screen().isAttended() && preparationPhase().isPresent()) {
             screen().show(Page.of(Span.faint(
                     "The servers are still starting. Wait, or stop this line (Ctrl-C) and type /next to read on.")));
         }
@@ -157,12 +157,12 @@ public final class AttemptSession {
     }
 
     /** Empty until the cluster is ready, and after the session has ended. */
-    public Optional<Attempt> attemptNow() {
+    public Optional<Attempt> attemptIfReady() {
         return host.preparation(this).flatMap(ClusterPreparation::attemptIfReady);
     }
 
     /** The current phase of the cluster's preparation, if it is being prepared. */
-    public Optional<String> preparing() {
+    public Optional<String> preparationPhase() {
         return serversDeferred
                 ? Optional.of(Message.of("the servers start when they are needed"))
                 : host.preparation(this).flatMap(ClusterPreparation::phase);
@@ -182,19 +182,19 @@ public final class AttemptSession {
         return host.watch().map(ClusterWatch::hurry).orElse(() -> {});
     }
 
-    void observed(Observation observation) {
+    void recordObservation(Observation observation) {
         timelineEvents.addObservation(observation);
     }
 
     /** The source of completions. It includes znodes as soon as the cluster is ready. */
     public Vocabulary vocabulary() {
-        attemptNow().ifPresent(interpreters()::connect);
+        attemptIfReady().ifPresent(interpreters()::connect);
         return interpreters().vocabulary();
     }
 
     /** Waits for the cluster, if there is one, so that Java can run at once. In the welcome lesson, Java can run without it. */
     public void awaitReady() throws InterruptedException {
-        boolean usesCluster = isWelcome() ? attemptNow().isPresent() : hasLab();
+        boolean usesCluster = isWelcome() ? attemptIfReady().isPresent() : hasLab();
         if (usesCluster) {
             attempt();
         } else {
@@ -212,11 +212,11 @@ public final class AttemptSession {
         return listener.beforeJava(source);
     }
 
-    public Evaluation java(String source) throws InterruptedException {
+    public Evaluation evaluateJava(String source) throws InterruptedException {
         awaitReady();
-        Optional<Evaluation> member = listener.compileInProgram(source);
-        member.ifPresent(interpreters()::show);
-        Evaluation evaluation = member.orElseGet(() -> interpreters().java(source));
+        Optional<Evaluation> programEvaluation = listener.compileInProgram(source);
+        programEvaluation.ifPresent(interpreters()::show);
+        Evaluation evaluation = programEvaluation.orElseGet(() -> interpreters().evaluateAndShow(source));
         listener.javaEvaluated(source, evaluation);
         return evaluation;
     }
@@ -255,9 +255,9 @@ public final class AttemptSession {
     public Report check() throws InterruptedException {
         exercise();
         Attempt attempt = attempt();
-        noteZooKeeperSessions();
+        recordZooKeeperSessions();
         Map<NodeId, Condition> before = attempt.cluster().conditions();
-        Report report = checking.run(attempt, typed.all());
+        Report report = checkRunner.run(attempt, typedLines.all());
         if (isTypedExercise()) {
             changes.afterCheck(attempt, before);
         }
@@ -280,68 +280,68 @@ public final class AttemptSession {
 
     /** The source of the last checked program and of the code that it uses. Empty outside of programming exercises at the prompt. */
     public List<SourceFile> checkedSource() {
-        return checking.source();
+        return checkRunner.source();
     }
 
     public void setCheckedSource(List<SourceFile> files) {
-        checking.setSource(files);
+        checkRunner.setSource(files);
     }
 
     /** Discards the report, so that hints and pages do not describe code that the learner has replaced. */
     public void forgetReport() {
-        checking.forgetReport();
+        checkRunner.forgetReport();
     }
 
     /** The learner's recorded prediction for the question, unless it came too late to count. */
     public Optional<String> answerThatCounts(String question) {
-        return attemptNow()
+        return attemptIfReady()
                 .filter(attempt -> attempt.wasAnsweredInTime(question))
                 .flatMap(attempt -> attempt.lockedIn(question));
     }
 
     /** Describes how the report differs from the previous report. {@link #lastResult} then has that text and {@code searchMessages}. */
     public Page compare(Report report, CheckProgress.LastCase lastCase, Page searchMessages) {
-        return checking.compare(lab(), report, lastCase, searchMessages);
+        return checkRunner.compare(lab(), report, lastCase, searchMessages);
     }
 
     /** The last report and its comparison. It remains after {@link #forgetReport}, to be shown as an older result. */
     public Optional<ComparedReport> lastResult() {
-        return checking.lastResult();
+        return checkRunner.lastResult();
     }
 
     public Optional<Report> latestReport() {
-        return checking.latestReport();
+        return checkRunner.latestReport();
     }
 
     /** The history, with typed lines, role changes and votes added, in no order. It is never judged. */
     public History historyForDisplay() throws InterruptedException {
         Attempt attempt = attempt();
-        noteZooKeeperSessions();
+        recordZooKeeperSessions();
         return timelineEvents.mergeWith(attempt, latestReport().map(Report::history), replicas.events());
     }
 
     /** Whether {@code /try} is running the lesson's lines. They run like typed lines, but are not part of the learner's work. */
-    public boolean isTrying() {
-        return isTrying;
+    public boolean isRunningTryCommand() {
+        return isRunningTryCommand;
     }
 
-    public void setTrying(boolean trying) {
-        isTrying = trying;
+    public void setRunningTryCommand(boolean running) {
+        isRunningTryCommand = running;
     }
 
     /** Records an input, so that a saved submission can replay it. */
     public void recordInput(String input) {
         start();
-        if (isTrying) {
+        if (isRunningTryCommand) {
             return;
         }
         replicas.beforeInput();
         if (isTypedExercise()) {
-            changes.beforeLine(input.strip(), attemptNow());
+            changes.beforeLine(input.strip(), attemptIfReady());
         }
-        typed.add(input.strip());
-        if (isAtRest()) {
-            typed.note(new Fact.AfterRest());
+        typedLines.add(input.strip());
+        if (hasClusterSettled()) {
+            typedLines.addFact(new Fact.AfterSettling());
         }
         timelineEvents.addInput(input.strip());
         listener.inputRecorded();
@@ -351,35 +351,35 @@ public final class AttemptSession {
         return replicas;
     }
 
-    public TypedLines typed() {
-        return typed;
+    public TypedLines typedLines() {
+        return typedLines;
     }
 
     /** Must be called after every input, even if the input failed. */
     public void inputEnded() {
         screen().idle();
-        noteZooKeeperSessions();
-        if (typed.isRunning()) {
+        recordZooKeeperSessions();
+        if (typedLines.isLastLineRunning()) {
             lastLineEnd = Instant.now();
         }
-        attemptNow().ifPresent(attempt -> {
+        attemptIfReady().ifPresent(attempt -> {
             cleanUp.inputEnded(attempt);
-            typed.noteAddresses(attempt.cluster());
-            if (typed.isRunning()) {
+            typedLines.recordAddresses(attempt.cluster());
+            if (typedLines.isLastLineRunning()) {
                 changes.afterLine(attempt);
                 replicas.afterInput();
             }
         });
-        typed.inputEnded();
+        typedLines.inputEnded();
         listener.inputEnded();
     }
 
     /** Whether an interactive user has seen the servers settle since the last recorded input. Typos and queries are not recorded. */
-    public boolean isAtRest() {
+    public boolean hasClusterSettled() {
         return screen().isAttended()
                 && observation()
                         .filter(seen -> seen.at().isAfter(lastLineEnd))
-                        .filter(seen -> attemptNow()
+                        .filter(seen -> attemptIfReady()
                                 .filter(now -> lab().hasSettled(now.bench(), Members.atFirst(lab().cluster()), seen))
                                 .isPresent())
                         .filter(seen ->
@@ -389,13 +389,13 @@ public final class AttemptSession {
 
     /** See {@link Lab#observeRest}. False until the cluster is ready. */
     public boolean observeRest() throws InterruptedException {
-        Optional<Attempt> attempt = attemptNow();
+        Optional<Attempt> attempt = attemptIfReady();
         return attempt.isPresent() && lab().observeRest(attempt.get().bench());
     }
 
     /** Passes the ids of the learner's ZooKeeper sessions to the attempt, because checks must recognize those sessions. */
-    private void noteZooKeeperSessions() {
-        attemptNow()
+    private void recordZooKeeperSessions() {
+        attemptIfReady()
                 .ifPresent(attempt -> interpreters().sessions().forEach(id -> id.ifPresent(attempt::learnerSession)));
     }
 

@@ -19,7 +19,7 @@ import quorumbook.labs.text.Texts;
  * container, so the tool gets a copy.
  */
 final class BrokerFiles {
-    private static final Pattern NAME = Pattern.compile(
+    private static final Pattern BROKER_FILE = Pattern.compile(
             "(?<=[\\s,=])((?:kafka|controller)[1-9])/(\\w[\\w.-]*-\\d+)(?:/(\\w[\\w.-]*))?/?(?=[\\s,]|$)");
     private static final String FIRST_SEGMENT = "00000000000000000000.log";
 
@@ -29,7 +29,8 @@ final class BrokerFiles {
     private BrokerFiles() {}
 
     static boolean areNamedIn(String command) {
-        return command.contains("kafka-dump-log") && NAME.matcher(command).find();
+        return command.contains("kafka-dump-log")
+                && BROKER_FILE.matcher(command).find();
     }
 
     /** Rejects paths from tutorials, such as {@code /tmp/kafka-logs}, with advice. The tool would only report a missing file. */
@@ -39,7 +40,7 @@ final class BrokerFiles {
             return;
         }
         for (String path : option.group(2).split(",", -1)) {
-            if (!NAME.matcher(" " + path).find() && !new File(path).isFile()) {
+            if (!BROKER_FILE.matcher(" " + path).find() && !new File(path).isFile()) {
                 Matcher partition = PARTITION.matcher(path);
                 throw new IllegalArgumentException(Texts.of(
                         "There is no file {0}. Name a broker and a partition instead: --files kafka1/{1}",
@@ -50,7 +51,8 @@ final class BrokerFiles {
 
     /** Copies the named files into the folder, and returns the command with their paths. A partition alone means its first segment. */
     static String withCopiedFiles(String command, Cluster cluster, Path folder) {
-        return NAME.matcher(command)
+        return BROKER_FILE
+                .matcher(command)
                 .replaceAll(name -> Matcher.quoteReplacement("'" + copy(name, cluster, folder) + "'"));
     }
 

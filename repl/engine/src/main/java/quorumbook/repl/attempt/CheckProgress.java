@@ -14,9 +14,9 @@ import quorumbook.repl.page.Span;
 /** Compares each {@code /check} of one exercise with the earlier runs. Checks that were skipped or have no verdict are ignored. */
 public final class CheckProgress {
     /** By the id of each check, whether it passed when it was last decided. */
-    private final Map<String, Boolean> hasPassed = new HashMap<>();
+    private final Map<String, Boolean> passedByCheckId = new HashMap<>();
 
-    private OptionalInt passedBefore = OptionalInt.empty();
+    private OptionalInt previousPassCount = OptionalInt.empty();
     private long seed;
 
     /** The fault search's result for the case that failed last time. */
@@ -28,26 +28,26 @@ public final class CheckProgress {
     }
 
     /** Returns the lines that introduce the result, and remembers the report for the next comparison. */
-    public Page next(Report report, LastCase searched) {
+    public Page compareAndRemember(Report report, LastCase searchResult) {
         // The checks may not confirm a failure that the search has seen, for example on an overloaded machine.
-        LastCase lastCase = report.outcome() == Verdict.Outcome.UNKNOWN ? LastCase.UNKNOWN : searched;
+        LastCase lastCase = report.outcome() == Verdict.Outcome.UNKNOWN ? LastCase.UNKNOWN : searchResult;
         if (report.seed() != seed) {
             // A new seed gives a different task, such as another fault to diagnose in a drill, so earlier results are
             // not comparable.
             seed = report.seed();
-            hasPassed.clear();
-            passedBefore = OptionalInt.empty();
+            passedByCheckId.clear();
+            previousPassCount = OptionalInt.empty();
         }
         List<Check> passed = checks(report, Verdict.Outcome.PASS);
         List<Check> failed = checks(report, Verdict.Outcome.FAIL);
         List<Check> repaired = passed.stream().filter(this::failedBefore).toList();
         List<Check> broken = failed.stream()
-                .filter(check -> hasPassed.getOrDefault(check.id(), false))
+                .filter(check -> passedByCheckId.getOrDefault(check.id(), false))
                 .toList();
         boolean sameChecksFail =
                 repaired.isEmpty() && !failed.isEmpty() && failed.stream().allMatch(this::failedBefore);
-        passed.forEach(check -> hasPassed.put(check.id(), true));
-        failed.forEach(check -> hasPassed.put(check.id(), false));
+        passed.forEach(check -> passedByCheckId.put(check.id(), true));
+        failed.forEach(check -> passedByCheckId.put(check.id(), false));
 
         Page.Builder page = Page.builder();
         if (!repaired.isEmpty()) {
@@ -65,7 +65,7 @@ public final class CheckProgress {
         } else if (lastCase == LastCase.UNKNOWN && sameChecksFail) {
             page.line(Span.plain("Each check that fails now has failed before."));
         }
-        String counts = counts(report.ordinary(), lastCase);
+        String counts = describeCounts(report.ordinary(), lastCase);
         return page.line(Span.strong(
                         report.extended().isPresent()
                                 ? Message.of("{0} That does not count the extended check.", counts)
@@ -74,15 +74,15 @@ public final class CheckProgress {
     }
 
     private boolean failedBefore(Check check) {
-        return !hasPassed.getOrDefault(check.id(), true);
+        return !passedByCheckId.getOrDefault(check.id(), true);
     }
 
-    private String counts(Report report, LastCase lastCase) {
+    private String describeCounts(Report report, LastCase lastCase) {
         int all = report.judged().size();
         int passed = checks(report, Verdict.Outcome.PASS).size();
         int failed = checks(report, Verdict.Outcome.FAIL).size();
         int skipped = checks(report, Verdict.Outcome.SKIPPED).size();
-        int before = passedBefore.orElse(passed);
+        int before = previousPassCount.orElse(passed);
         // The old failing case runs first and ends the trial, so the number of passes would suggest that the program
         // got worse.
         if (lastCase == LastCase.FAILS_AGAIN && passed < before && skipped > 0) {
@@ -90,7 +90,7 @@ public final class CheckProgress {
         }
         boolean isComparable = checks(report, Verdict.Outcome.UNKNOWN).isEmpty();
         if (isComparable) {
-            passedBefore = OptionalInt.of(passed);
+            previousPassCount = OptionalInt.of(passed);
         }
         String passes = isComparable && passed != before
                 ? Message.of("Checks passed: {0} of {1} (before: {2}).", passed, all, before)

@@ -31,7 +31,7 @@ final class Checking {
         this.listener = listener;
     }
 
-    Report run(Attempt attempt, List<Typed> typed) throws InterruptedException {
+    Report run(Attempt attempt, List<RecordedInput> typedLines) throws InterruptedException {
         Screen screen = host.screen();
         // Stop background jobs. The grader runs none, and a consumer could take records or partitions from the trial.
         host.interpreters().tools().jobs().stopAll();
@@ -45,11 +45,11 @@ final class Checking {
         try {
             host.setChecking(true);
             checkListener.beforeCheck();
-            Report report = judge(attempt, typed);
+            Report report = judge(attempt, typedLines);
             latestReport = Optional.of(report);
-            Set<ResourceLimit> unenforced = host.interpreters().takeUnenforcedLimits();
-            if (!unenforced.isEmpty()) {
-                screen.show(SandboxRestrictions.warning(attempt.lab(), unenforced));
+            Set<ResourceLimit> unenforcedLimits = host.interpreters().takeUnenforcedLimits();
+            if (!unenforcedLimits.isEmpty()) {
+                screen.show(SandboxRestrictions.warning(attempt.lab(), unenforcedLimits));
             }
             listener.checked(report);
             host.afterCheck();
@@ -65,7 +65,7 @@ final class Checking {
      * Runs the trial and judges it. At the prompt, reuses the last trial if only the learner's answers to questions have changed. A grader
      * always runs the trial.
      */
-    private Report judge(Attempt attempt, List<Typed> typed) throws InterruptedException {
+    private Report judge(Attempt attempt, List<RecordedInput> typedLines) throws InterruptedException {
         if (listener.equals(SessionListener.NONE) || attempt.lab().questions().isEmpty()) {
             return attempt.check();
         }
@@ -73,14 +73,14 @@ final class Checking {
                         host.interpreters().definitions().stream(),
                         source.stream().map(SourceFile::text))
                 .toList();
-        Optional<Report> corrected = lastTrial
+        Optional<Report> reusedReport = lastTrial
                 .filter(any -> !attempt.bench().isExtendedCheckRequested())
-                .flatMap(last -> last.withNewAnswers(attempt.lab(), attempt.history(), typed, code));
+                .flatMap(last -> last.withNewAnswers(attempt.lab(), attempt.history(), typedLines, code));
         lastTrial = Optional.empty();
-        corrected.ifPresent(any -> host.screen()
+        reusedReport.ifPresent(any -> host.screen()
                 .show(Page.of(Span.faint("Only your answers have changed, so the experiment was not repeated."))));
-        Report report = corrected.isPresent() ? corrected.get() : attempt.check();
-        lastTrial = Optional.of(new LastTrial(report.ordinary().history(), typed.size(), code));
+        Report report = reusedReport.isPresent() ? reusedReport.get() : attempt.check();
+        lastTrial = Optional.of(new LastTrial(report.ordinary().history(), typedLines.size(), code));
         return report;
     }
 
@@ -89,7 +89,7 @@ final class Checking {
     }
 
     Page compare(Lab lab, Report report, CheckProgress.LastCase lastCase, Page searchMessages) {
-        Page progress = host.progress(report.lab()).next(report, lastCase);
+        Page progress = host.progress(report.lab()).compareAndRemember(report, lastCase);
         WrongPredictions wrong = WrongPredictions.of(lab, report);
         lastResult = Optional.of(
                 new ComparedReport(report, searchMessages.then(progress).then(wrong.page()), wrong.all()));

@@ -13,22 +13,22 @@ import quorumbook.repl.page.Span;
  * does not wait, although it uses the attempt again to show the verdict.
  */
 final class CleanUpWait {
-    private Optional<CleanUp> due = Optional.empty();
-    private Optional<CleanUp> awaited = Optional.empty();
+    private Optional<CleanUp> latestCleanUp = Optional.empty();
+    private Optional<CleanUp> lastAwaitedCleanUp = Optional.empty();
 
     void inputEnded(Attempt attempt) {
-        due = CleanUp.latest(attempt.bench());
+        latestCleanUp = CleanUp.latest(attempt.bench());
     }
 
     void await(Screen screen) throws InterruptedException {
-        if (due.isEmpty() || due.equals(awaited)) {
+        if (latestCleanUp.isEmpty() || latestCleanUp.equals(lastAwaitedCleanUp)) {
             return;
         }
-        if (!due.get().isDone()) {
+        if (!latestCleanUp.get().isDone()) {
             screen.busy("waiting for the servers to recover from the last check");
         }
-        Optional<String> failure = due.get().await();
-        awaited = due;
+        Optional<String> failure = latestCleanUp.get().await();
+        lastAwaitedCleanUp = latestCleanUp;
         screen.idle();
         failure.ifPresent(why -> screen.show(Page.of(Span.warning(Message.of(
                 "The servers did not recover from the last check. Its result still counts, and /reset starts new servers. The cause: {0}",

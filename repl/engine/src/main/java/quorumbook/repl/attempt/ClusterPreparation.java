@@ -24,7 +24,7 @@ final class ClusterPreparation {
 
     private final CompletableFuture<Attempt> attempt = new CompletableFuture<>();
     private volatile String phase = Texts.of("starting");
-    private volatile Optional<Runnable> skip = Optional.empty();
+    private volatile Optional<Runnable> skipAction = Optional.empty();
     private volatile boolean abandoned;
     private Optional<Future<?>> preparation = Optional.empty();
 
@@ -54,13 +54,13 @@ final class ClusterPreparation {
     private final class Phases implements Progress {
         @Override
         public void phase(String description) {
-            skip = Optional.empty();
+            skipAction = Optional.empty();
             phase = description;
         }
 
         @Override
         public void skippable(String description, Runnable action) {
-            skip = Optional.of(action);
+            skipAction = Optional.of(action);
             phase = description;
         }
     }
@@ -90,12 +90,15 @@ final class ClusterPreparation {
                 try {
                     return attempt.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
-                    screen.busy(skip.isPresent() && screen.isAttended() ? Texts.of("{0}; Ctrl-C skips", phase) : phase);
+                    screen.busy(
+                            skipAction.isPresent() && screen.isAttended()
+                                    ? Texts.of("{0}; Ctrl-C skips", phase)
+                                    : phase);
                 }
             }
         } catch (InterruptedException e) {
             if (screen.isAttended()) {
-                skip.ifPresent(Runnable::run);
+                skipAction.ifPresent(Runnable::run);
             }
             throw e;
         } catch (ExecutionException e) {

@@ -30,7 +30,7 @@ public final class CommandLineTools {
     private final Pipes pipes;
     private final Optional<Path> copyFolder;
     private final BackgroundJobs jobs;
-    private volatile Optional<Attempt> connected = Optional.empty();
+    private volatile Optional<Attempt> connectedAttempt = Optional.empty();
     private volatile boolean kafkaIsRunning;
 
     /** @param copyFolder the folder for copies of servers' files; empty if the tools cannot read this machine's files */
@@ -43,7 +43,7 @@ public final class CommandLineTools {
     }
 
     void connect(Attempt attempt) {
-        connected = Optional.of(attempt);
+        connectedAttempt = Optional.of(attempt);
         zk.connect(attempt.bench());
         attempt.lab()
                 .zkCommandServer()
@@ -52,7 +52,7 @@ public final class CommandLineTools {
     }
 
     void disconnect() {
-        connected = Optional.empty();
+        connectedAttempt = Optional.empty();
         jobs.stopAll();
         zk.disconnect();
     }
@@ -62,21 +62,24 @@ public final class CommandLineTools {
      *
      * @throws Trouble if no server answered although all are running
      */
-    public boolean zk(Pipeline line) throws InterruptedException {
+    public boolean runZk(Pipeline line) throws InterruptedException {
 
         int status = pipes.run(line, () -> zk.run(line.command().replaceFirst("^zk\\s+", "")), () -> {});
         if (status == ZkTool.UNANSWERED
-                && connected.map(Attempt::cluster).filter(Trouble::isSilenceOf).isPresent()) {
+                && connectedAttempt
+                        .map(Attempt::cluster)
+                        .filter(Trouble::isSilenceOf)
+                        .isPresent()) {
             throw new Trouble("All servers run, and yet none has answered. That is not your fault; try it again.");
         }
         return status == 0;
     }
 
     /** Runs a {@link ZkFileLine}, and then {@code whenChanged} if it has changed a file. */
-    public void zkFiles(Pipeline line, Runnable whenChanged) throws InterruptedException {
+    public void runZkFileCommand(Pipeline line, Runnable whenChanged) throws InterruptedException {
         print(
                 line,
-                () -> new ZkFileTools(connected.orElseThrow(), copyFolder)
+                () -> new ZkFileTools(connectedAttempt.orElseThrow(), copyFolder)
                         .run(ZkFileLine.parse(line.command()), whenChanged));
     }
 
@@ -110,7 +113,7 @@ public final class CommandLineTools {
      *
      * @param input the tool's standard input; empty if the learner types it
      */
-    public boolean kafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
+    public boolean runKafka(Pipeline line, Optional<List<String>> input) throws InterruptedException {
         ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
         kafkaIsRunning = true;
         try {
@@ -127,14 +130,14 @@ public final class CommandLineTools {
 
     /** Starts the console consumer as a background job, and returns the job's number. */
     public int startJob(Pipeline consumer) {
-        String brokers = connected.orElseThrow().cluster().bootstrapServers();
+        String brokers = connectedAttempt.orElseThrow().cluster().bootstrapServers();
         return jobs.start(consumer.command(), output -> ConsumerJob.of(consumer, brokers, kafka, output));
     }
 
     /** Runs the Java inputs as a background job with its own Java session, and returns the job's number. */
     public int startJob(String command, List<String> java) {
-        Connections cluster = connected.map(AttemptConnections::of).orElse(Connections.none());
-        Optional<ProgramDraft> program = connected
+        Connections cluster = connectedAttempt.map(AttemptConnections::of).orElse(Connections.none());
+        Optional<ProgramDraft> program = connectedAttempt
                 .map(Attempt::lab)
                 .filter(lab -> lab.programs() > 0)
                 .map(lab -> new ProgramDraft("", InputReader.write(java), RequiredMethods.ofAllChecks(lab), cluster));
@@ -143,7 +146,7 @@ public final class CommandLineTools {
 
     /** Runs the call of the learner's program as a background job, and returns the job's number. */
     public int startJob(ProgramCall call) {
-        Attempt attempt = connected.orElseThrow();
+        Attempt attempt = connectedAttempt.orElseThrow();
         Connections cluster = AttemptConnections.of(attempt);
         ProgramDraft program =
                 new ProgramDraft(call.fileName(), call.text(), RequiredMethods.ofAllChecks(attempt.lab()), cluster);
@@ -162,11 +165,12 @@ public final class CommandLineTools {
         }
         Path folder = copyFolder.orElseThrow(
                 () -> new IllegalArgumentException("A submission in the sandbox cannot read a broker's files."));
-        return BrokerFiles.withCopiedFiles(command, connected.orElseThrow().cluster(), folder);
+        return BrokerFiles.withCopiedFiles(
+                command, connectedAttempt.orElseThrow().cluster(), folder);
     }
 
     /** Removes and returns the lines that the user typed as input for the last Kafka tool. */
-    public List<String> typedToTool() {
+    public List<String> takeTypedInput() {
         return kafka.takeTyped();
     }
 

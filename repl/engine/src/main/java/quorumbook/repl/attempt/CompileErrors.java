@@ -26,10 +26,10 @@ public final class CompileErrors {
     /** The first errors of a file, as many as fit on one screen, and the number of the others. */
     public static Page page(List<CompileProblem> errors) {
         Page page = Page.empty();
-        Set<String> explained = new HashSet<>();
+        Set<String> shownAdvice = new HashSet<>();
         for (int index = 0; index < errors.size(); index++) {
             CompileProblem error = errors.get(index);
-            Page longer = page.then(one(explained.add(error.advice()) ? error : error.withAdvice("")));
+            Page longer = page.then(pageOf(shownAdvice.add(error.advice()) ? error : error.withAdvice("")));
             if (index > 0
                     && new PageWriter(DisplayMode.plain()).rows(longer, COLUMNS).size() > ROWS) {
                 int rest = errors.size() - index;
@@ -45,10 +45,10 @@ public final class CompileErrors {
 
     /** Shows only the first few warnings, because they share a screen with a failure. */
     public static Page warnings(List<CompileProblem> warnings) {
-        return warnings.stream().limit(MAX_WARNINGS).map(CompileErrors::one).reduce(Page.empty(), Page::then);
+        return warnings.stream().limit(MAX_WARNINGS).map(CompileErrors::pageOf).reduce(Page.empty(), Page::then);
     }
 
-    private static Page one(CompileProblem error) {
+    private static Page pageOf(CompileProblem error) {
         String place = error.file().isEmpty() ? "" : error.file() + ":" + error.line() + ": ";
         Span message = error.isError() ? Span.bad(error.summary()) : Span.warning(error.summary());
         Page.Builder page = Page.builder().indented(2, Span.strong(place), message);

@@ -25,22 +25,22 @@ public final class EndMarks {
     private EndMarks() {}
 
     /** Whether stopping this Java closed its clients. Earlier releases left the clients open, and their submissions may rely on that. */
-    public static boolean stopEndedProgram(String java) {
+    public static boolean didStopCloseClients(String java) {
         return java.contains(CTRL_C);
     }
 
-    public static String stoppedJava(String java, Duration after) {
+    public static String markAsStopped(String java, Duration after) {
         return STOPPED_JAVA.matcher(java).find() ? java : java + CTRL_C + after.toSeconds() + " s";
     }
 
     /** Inserts the comments into the text. {@code inputs} are in the text's order, but the text may lack some or have extra lines. */
-    public static String addTo(String text, List<Typed> inputs) {
+    public static String addTo(String text, List<RecordedInput> inputs) {
         String typed = SubmittedProgram.of(text).typed();
         int start = typed.isEmpty() ? 0 : text.length() - typed.length();
         List<String> lines = List.of(text.substring(start).split("\n", -1));
         List<String> marked = new ArrayList<>(lines);
         int from = 0;
-        for (Typed input : inputs) {
+        for (RecordedInput input : inputs) {
             int line = find(input.text(), lines, from);
             if (line >= 0) {
                 marked.set(line, comment(input) + lines.get(line));
@@ -50,19 +50,20 @@ public final class EndMarks {
         return text.substring(0, start) + String.join("\n", marked);
     }
 
-    private static String comment(Typed input) {
+    private static String comment(RecordedInput input) {
         return input.facts(Fact.Stopped.class)
                 .findFirst()
                 .map(stop -> Language.of(input.text()) == Language.JAVA
                         ? ""
-                        : "// Ctrl-C at the prompt, stop after " + stop.after().toSeconds() + " s\n")
+                        : "// Ctrl-C at the prompt, stop after "
+                                + stop.runTime().toSeconds() + " s\n")
                 .orElse(input.has(Fact.Failed.class) ? "// failed at the prompt\n" : "");
     }
 
     /** The inputs of that text, each with the {@link Fact} that its comment records. */
-    public static List<Typed> read(String text, List<String> inputs) {
+    public static List<RecordedInput> read(String text, List<String> inputs) {
         List<String> lines = text.lines().map(String::strip).toList();
-        List<Typed> read = new ArrayList<>();
+        List<RecordedInput> read = new ArrayList<>();
         int from = 0;
         for (String input : inputs) {
             int line = find(input, lines, from);
@@ -74,7 +75,7 @@ public final class EndMarks {
                     .or(() -> STOPPED_TOOL.match(above))
                     .map(EndMarks::stopped)
                     .or(() -> FAILED.match(above).map(any -> new Fact.Failed()));
-            read.add(new Typed(input, fact.stream().toList()));
+            read.add(new RecordedInput(input, fact.stream().toList()));
             from = line < 0 ? from : line + (int) input.lines().count();
         }
         return read;

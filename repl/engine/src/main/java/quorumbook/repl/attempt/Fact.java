@@ -9,7 +9,7 @@ import quorumbook.repl.engine.shell.Variable;
 /** A circumstance of a typed line that its text does not show. A submission needs these facts to replay the line. */
 public sealed interface Fact {
     /** The servers had settled since the previous line. */
-    record AfterRest() implements Fact {}
+    record AfterSettling() implements Fact {}
 
     /** Before the line, a server had itself deleted the znode: an empty container, an idle TTL znode, or an expired session's znode. */
     record AfterExpiry(String path) implements Fact {}
@@ -21,13 +21,13 @@ public sealed interface Fact {
     record Failed() implements Fact {}
 
     /** The learner stopped the line with Ctrl-C. */
-    record Stopped(Duration after) implements Fact {}
+    record Stopped(Duration runTime) implements Fact {}
 
     /** One of the line's snippets showed a value under a name such as {@code $5}. */
-    record Named(Result.Value value) implements Fact {}
+    record NamedValue(Result.Value value) implements Fact {}
 
     /** The line uses a name such as {@code $5} from an earlier attempt or lesson. */
-    record Inherited(Variable variable) implements Fact {}
+    record InheritedVariable(Variable variable) implements Fact {}
 
     /** The session id of the predefined ZooKeeper client {@code zk} in Java. */
     record InSession(long id) implements Fact {}

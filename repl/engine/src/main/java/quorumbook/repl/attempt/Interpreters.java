@@ -49,7 +49,7 @@ import quorumbook.repl.runtime.ToolsArchive;
 
 /** The three interpreters, connected to the cluster of the attempt: Java, ZooKeeper's shell, Kafka's tools. */
 public final class Interpreters implements AutoCloseable {
-    private static final AtomicInteger COPY_FOLDERS = new AtomicInteger();
+    private static final AtomicInteger COPY_FOLDER_COUNTER = new AtomicInteger();
 
     private final Screen screen;
     private final ScreenOutput output;
@@ -59,11 +59,11 @@ public final class Interpreters implements AutoCloseable {
     private final CommandLineTools tools;
     private final Supplier<Optional<String>> startFailure;
     private final Optional<Sandbox> sandbox;
-    private final List<ProcessLauncher> outsideSandbox;
+    private final List<ProcessLauncher> launchersOutsideSandbox;
     private final ProgramCompiler.Factory compilers =
             new ProgramCompiler.Factory(() -> LearnerArchive.settings().spec().joinedClassPath());
     private volatile Optional<LearnerJava> java = Optional.empty();
-    private Optional<Attempt> connected = Optional.empty();
+    private Optional<Attempt> connectedAttempt = Optional.empty();
     private volatile boolean javaIsRunning;
 
     /** @param startFailure supplies the reason if a JVM of the interpreters did not start */
@@ -74,8 +74,8 @@ public final class Interpreters implements AutoCloseable {
             Supplier<Optional<String>> startFailure,
             CommandLineTools tools,
             Optional<Sandbox> sandbox,
-            List<ProcessLauncher> outsideSandbox) {
-        this.outsideSandbox = outsideSandbox;
+            List<ProcessLauncher> launchersOutsideSandbox) {
+        this.launchersOutsideSandbox = launchersOutsideSandbox;
         this.sandbox = sandbox;
         this.screen = output.screen();
         this.output = output;
@@ -102,7 +102,7 @@ public final class Interpreters implements AutoCloseable {
                 ToolsArchive.fromLauncher(),
                 resources.warmTools(),
                 pipes);
-        Path copies = app.run().folder().resolve("copies-" + COPY_FOLDERS.incrementAndGet());
+        Path copies = app.run().folder().resolve("copies-" + COPY_FOLDER_COUNTER.incrementAndGet());
         return new Interpreters(
                 output,
                 resources.warmPool(),
@@ -162,7 +162,7 @@ public final class Interpreters implements AutoCloseable {
     /** The sandbox limits that were exceeded without a sandbox since the last call. Always empty in a sandbox. */
     Set<ResourceLimit> takeUnenforcedLimits() {
         Set<ResourceLimit> limits = EnumSet.noneOf(ResourceLimit.class);
-        outsideSandbox.forEach(launcher -> limits.addAll(launcher.takeLimits()));
+        launchersOutsideSandbox.forEach(launcher -> limits.addAll(launcher.takeLimits()));
         return limits;
     }
 
@@ -190,15 +190,15 @@ public final class Interpreters implements AutoCloseable {
     public DeclaredProgram declareProgram(Lab lab, String fileName, String text) {
         ProgramDraft draft =
                 new ProgramDraft(fileName, text, RequiredMethods.ofAllChecks(lab), Connections.ofShape(lab.cluster()));
-        return runningJava(() -> openJava().declareProgram(draft));
+        return whileRunningJava(() -> openJava().declareProgram(draft));
     }
 
-    public boolean haveJava() {
+    public boolean isJavaOpen() {
         return java.isPresent();
     }
 
     /** The total time spent waiting for the agent JVM so far. */
-    public Duration waitedForJava() {
+    public Duration javaStartupWaitTime() {
         return java.map(LearnerJava::startupWaitTime).orElse(Duration.ZERO);
     }
 
@@ -220,29 +220,29 @@ public final class Interpreters implements AutoCloseable {
 
     /** Connects each interpreter to the attempt's cluster, once per attempt, and lets the attempt run the learner's programs. */
     synchronized void connect(Attempt attempt) {
-        if (connected.filter(attempt::equals).isPresent()) {
+        if (connectedAttempt.filter(attempt::equals).isPresent()) {
             return;
         }
         // Connect the sandbox before any JVM runs, because a JVM's configuration is fixed when it starts.
         sandbox.ifPresent(each -> each.connect(attempt));
         // Discard the limits that an earlier attempt has exceeded.
         takeUnenforcedLimits();
-        connected = Optional.of(attempt);
+        connectedAttempt = Optional.of(attempt);
         output.hideConnectionEvents(attempt.lab().id().equals(PracticeCluster.WELCOME));
         attempt.runner()
                 .setPrograms(programs.of(
                         attempt.given().values(),
                         AttemptConnections.brokers(attempt.cluster()),
                         attempt.bench().clock()));
-        java.ifPresent(
-                open -> open.connect(connected.map(AttemptConnections::of).orElse(Connections.none())));
+        java.ifPresent(learnerJava ->
+                learnerJava.connect(connectedAttempt.map(AttemptConnections::of).orElse(Connections.none())));
         tools.connect(attempt);
     }
 
     private synchronized LearnerJava openJava() {
         if (java.isEmpty()) {
             java = Optional.of(javaFactory.get());
-            java.get().connect(connected.map(AttemptConnections::of).orElse(Connections.none()));
+            java.get().connect(connectedAttempt.map(AttemptConnections::of).orElse(Connections.none()));
         }
         return java.get();
     }
@@ -254,8 +254,8 @@ public final class Interpreters implements AutoCloseable {
 
     /** Disconnects from the cluster, which closes the ZooKeeper sessions and discards the Java definitions. */
     synchronized void disconnect() {
-        if (connected.isPresent()) {
-            connected = Optional.empty();
+        if (connectedAttempt.isPresent()) {
+            connectedAttempt = Optional.empty();
             programs.killAll();
             tools.disconnect();
             java.ifPresent(LearnerJava::endAttempt);
@@ -267,8 +267,8 @@ public final class Interpreters implements AutoCloseable {
     }
 
     /** Runs Java and shows its results. */
-    public Evaluation java(String source) {
-        Evaluation evaluation = define(source);
+    public Evaluation evaluateAndShow(String source) {
+        Evaluation evaluation = evaluateSilently(source);
         show(evaluation);
         boolean isMain = MainMethod.Call.of(source).isPresent();
         if (isMain && screen.isAttended() && javaWithThreads().isPresent()) {
@@ -288,17 +288,17 @@ public final class Interpreters implements AutoCloseable {
         evaluation.results().forEach(result -> show(page, result));
         evaluation.results().stream()
                 .filter(Result.Thrown.class::isInstance)
-                .forEach(thrown -> output.keepError("\n" + String.join("\n", thrown.shown())));
+                .forEach(thrown -> output.collectError("\n" + String.join("\n", thrown.shown())));
         sandbox.ifPresent(each -> each.noteReachedLimits(evaluation));
         screen.show(page.build());
     }
 
     /** Runs Java without showing its results. */
-    public Evaluation define(String source) {
-        return runningJava(() -> openJava().evaluate(source));
+    public Evaluation evaluateSilently(String source) {
+        return whileRunningJava(() -> openJava().evaluate(source));
     }
 
-    private <T> T runningJava(Supplier<T> work) {
+    private <T> T whileRunningJava(Supplier<T> work) {
         javaIsRunning = true;
         try {
             return work.get();
@@ -347,7 +347,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** Interrupts the thread that runs an input, but not while it is inside the compiler. */
     public void interrupt(Thread thread) {
-        java.ifPresentOrElse(open -> open.interrupt(thread), thread::interrupt);
+        java.ifPresentOrElse(learnerJava -> learnerJava.interrupt(thread), thread::interrupt);
     }
 
     /** The ids of the ZooKeeper sessions that the learner has open. */
@@ -358,7 +358,7 @@ public final class Interpreters implements AutoCloseable {
     }
 
     public List<Variable> variables() {
-        return runningJava(() -> java.map(LearnerJava::variables).orElse(List.of()));
+        return whileRunningJava(() -> java.map(LearnerJava::variables).orElse(List.of()));
     }
 
     /** See {@link LearnerJava#initializedVariables}. */
@@ -368,7 +368,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** See {@link LearnerJava#copyOf}. */
     public Optional<String> copyOf(String variable) {
-        return java.flatMap(open -> open.copyOf(variable));
+        return java.flatMap(learnerJava -> learnerJava.copyOf(variable));
     }
 
     /** Empty unless threads of the learner's Java still run. */
@@ -387,21 +387,21 @@ public final class Interpreters implements AutoCloseable {
 
     /** The {@link #definitions} that this Java uses, or that a trial of this attempt has called. */
     public List<String> definitionsUsedBy(String source) {
-        return java.map(open -> open.definitionsUsedBy(source)).orElse(List.of());
+        return java.map(learnerJava -> learnerJava.definitionsUsedBy(source)).orElse(List.of());
     }
 
     /** Removes the learner's variables, methods and types of that name. Returns whether there were any. */
     public boolean drop(String name) {
-        return java.map(open -> open.drop(name)).orElse(false);
+        return java.map(learnerJava -> learnerJava.drop(name)).orElse(false);
     }
 
     /** See {@link LearnerJava#stopEndsProgram}. */
-    public void stopEndsProgram(boolean ends) {
+    public void setStopEndsProgram(boolean ends) {
         openJava().stopEndsProgram(ends);
     }
 
-    public void prefer(List<String> definitions) {
-        java.ifPresent(open -> open.prefer(definitions));
+    public void preferDefinitions(List<String> definitions) {
+        java.ifPresent(learnerJava -> learnerJava.prefer(definitions));
     }
 
     public void restartJava() {

@@ -24,7 +24,7 @@ final class JavaJob implements JobProcess {
     private final Optional<ProgramDraft> program;
     private final Optional<ProgramCall> call;
     private final boolean hasZooKeeper;
-    private final CountDownLatch stop = new CountDownLatch(1);
+    private final CountDownLatch stopRequested = new CountDownLatch(1);
 
     /**
      * @param program present in a programming exercise, where the learner's file is compiled as the body of a class
@@ -58,7 +58,7 @@ final class JavaJob implements JobProcess {
             output.event(Texts.of("The call has returned. Its session and watchers stay until you stop the job."));
         }
         while (keepsSession || java.hasThreads()) {
-            if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (stopRequested.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 java.stopThreads();
                 return;
             }
@@ -67,7 +67,7 @@ final class JavaJob implements JobProcess {
 
     /** Evaluates one input. A stop or {@code System.exit} is a normal end of a job, and is not shown as a failure. */
     private boolean evaluate(String input, boolean showsValue) {
-        if (stop.getCount() == 0) {
+        if (stopRequested.getCount() == 0) {
             return false;
         }
         Evaluation evaluation = java.evaluate(input);
@@ -92,7 +92,7 @@ final class JavaJob implements JobProcess {
 
     @Override
     public void interrupt() {
-        stop.countDown();
+        stopRequested.countDown();
         java.interrupt();
     }
 

@@ -15,22 +15,25 @@ import quorumbook.labs.kit.Trial;
 /**
  * The history of the last check, kept so that correcting an answer to a question does not repeat a long experiment.
  *
- * @param inputs how many inputs had been typed at that check
+ * @param inputCount how many inputs had been typed at that check
  * @param code the learner's Java, which an editor can change without any input
  */
-record LastTrial(History history, int inputs, List<String> code) {
+record LastTrial(History history, int inputCount, List<String> code) {
     /** Matches a prediction, a wait, or a read-only command such as those that the verdict of a wrong answer suggests. */
     private static final Pattern CHANGES_NOTHING = Pattern.compile(
             "/(predict|await)\\b.*|zk\\h+(get|ls|stat|config)\\b.*|kafka-[\\w.-]+\\h(.*\\h)?(--describe|--list|describe)(\\h.*)?");
 
     /** Judges the recorded history with the new answers. Empty if the trial must run again, as when more than answers changed. */
-    Optional<Report> withNewAnswers(Lab lab, History now, List<Typed> typed, List<String> codeNow) {
-        List<Event.Predicted> answers = now.all(Event.Predicted.class).stream()
+    Optional<Report> withNewAnswers(Lab lab, History currentHistory, List<RecordedInput> typed, List<String> codeNow) {
+        List<Event.Predicted> answers = currentHistory.all(Event.Predicted.class).stream()
                 .skip(history.all(Event.Predicted.class).size())
                 .toList();
         if (answers.isEmpty()
                 || !code.equals(codeNow)
-                || !typed.stream().skip(inputs).map(Typed::text).allMatch(CHANGES_NOTHING.asMatchPredicate())
+                || !typed.stream()
+                        .skip(inputCount)
+                        .map(RecordedInput::text)
+                        .allMatch(CHANGES_NOTHING.asMatchPredicate())
                 || !Evidence.of(history).lastTrial().find(Trial.END).equals(Optional.of(Trial.End.WHOLE))) {
             return Optional.empty();
         }

@@ -10,18 +10,18 @@ final class OverloadDrop {
     /** Returns whether there was a method with that signature. */
     static boolean drop(Interpreters interpreters, String signature) {
         String name = signature.substring(0, signature.indexOf('(')).strip();
-        List<ParsedInput> named = interpreters.definitions().stream()
+        List<ParsedInput> overloads = interpreters.definitions().stream()
                 .map(ParsedInput::of)
                 .filter(each -> each.names().contains(name))
                 .toList();
-        List<ParsedInput> others = named.stream()
+        List<ParsedInput> remainingOverloads = overloads.stream()
                 .filter(input -> input.declarations().stream().noneMatch(each -> each.isNamed(signature)))
                 .toList();
-        if (others.equals(named)) {
+        if (remainingOverloads.equals(overloads)) {
             return false;
         }
         interpreters.drop(name);
-        others.forEach(each -> interpreters.define(each.text()));
+        remainingOverloads.forEach(each -> interpreters.evaluateSilently(each.text()));
         return true;
     }
 }

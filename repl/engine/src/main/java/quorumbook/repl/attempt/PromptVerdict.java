@@ -26,11 +26,11 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
     /**
      * The verdict for the report. Empty if the report's outcome is unknown.
      *
-     * @param namesChecks whether to record the checks' ids; false for a program, whose checks run in a different order in a grader
+     * @param recordsCheckIds whether to record the checks' ids; false for a program, whose checks run in a different order in a grader
      */
-    public static Optional<PromptVerdict> of(Report report, boolean namesChecks) {
+    public static Optional<PromptVerdict> of(Report report, boolean recordsCheckIds) {
         Report ordinary = report.ordinary();
-        if (ordinary.outcome() == Outcome.FAIL && namesChecks) {
+        if (ordinary.outcome() == Outcome.FAIL && recordsCheckIds) {
             return Optional.of(new PromptVerdict(false, ids(ordinary, Outcome.FAIL), ids(ordinary, Outcome.PASS)));
         }
         return Optional.of(new PromptVerdict(report.isSolved(), List.of(), List.of()))
@@ -45,7 +45,7 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
     }
 
     /** Reads the verdict from a submission. Empty for a file of an earlier release, or if the submitted work was not checked. */
-    public static Optional<PromptVerdict> in(String submission) {
+    public static Optional<PromptVerdict> readFrom(String submission) {
         return MARKER.in(submission)
                 .reduce((earlier, later) -> later)
                 .map(line -> new PromptVerdict(line.group(1) != null, words(line.group(2)), words(line.group(3))));
@@ -57,8 +57,9 @@ public record PromptVerdict(boolean isSolved, List<String> failed, List<String> 
 
     /** The comment line for the submitted file, including its line break. */
     public String line() {
-        String others = passed.isEmpty() ? "" : "; passed " + String.join(" ", passed);
-        return ("// /check: " + (isSolved ? "passed" : "failed " + String.join(" ", failed) + others)).strip() + "\n";
+        String passedText = passed.isEmpty() ? "" : "; passed " + String.join(" ", passed);
+        return ("// /check: " + (isSolved ? "passed" : "failed " + String.join(" ", failed) + passedText)).strip()
+                + "\n";
     }
 
     public static String removedFrom(String submission) {

@@ -30,7 +30,7 @@ final class ScreenOutput implements Output {
         return screen;
     }
 
-    synchronized void keepError(String text) {
+    synchronized void collectError(String text) {
         errors.append(text, 0, Math.min(text.length(), MAX_ERROR_TEXT - errors.length()));
     }
 
@@ -44,14 +44,14 @@ final class ScreenOutput implements Output {
     public void out(String text) {
         // Several of Kafka's tools print their errors on standard output.
         if (text.contains("Exception") || text.contains("Error")) {
-            keepError(text);
+            collectError(text);
         }
         screen.stream(Screen.Stream.OUT, text);
     }
 
     @Override
     public void err(String text) {
-        keepError(text);
+        collectError(text);
         screen.stream(Screen.Stream.ERR, text);
     }
 

@@ -35,23 +35,23 @@ public final class SessionHost implements AutoCloseable {
     private final AnswerWords answerWords;
     private final Map<LabId, Optional<FailedCase>> failedCases = new ConcurrentHashMap<>();
     private final Map<LabId, CheckProgress> progress = new ConcurrentHashMap<>();
-    private final ExecutorService preparing =
+    private final ExecutorService preparationExecutor =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("quorumbook-preparing"));
     private volatile boolean isChecking;
-    private volatile Optional<Active> active = Optional.empty();
+    private volatile Optional<ActiveSession> activeSession = Optional.empty();
     private volatile Optional<Clusters> clusters = Optional.empty();
     private volatile CheckListener checkListener = CheckListener.NONE;
-    private volatile boolean keepsSpare;
+    private volatile boolean keepsSpareCluster;
     private volatile boolean startsWelcomeEarly;
     private volatile Supplier<Optional<Lab>> nextLab = Optional::empty;
 
     // Used only by the executor that prepares clusters.
-    private Optional<ClusterWatch> subscribed = Optional.empty();
+    private Optional<ClusterWatch> subscribedWatch = Optional.empty();
 
     // The cluster may outlive this host, and a subscription to its ClusterWatch would keep the host in memory.
     private volatile Runnable unsubscribe = () -> {};
 
-    private record Active(AttemptSession session, Optional<ClusterPreparation> preparation) {}
+    private record ActiveSession(AttemptSession session, Optional<ClusterPreparation> preparation) {}
 
     /** @param clusterSource is called on a background thread, when a session needs servers */
     public SessionHost(
@@ -107,7 +107,7 @@ public final class SessionHost implements AutoCloseable {
      * the {@linkplain #setNextLab next exercise}, and otherwise for the same exercise.
      */
     public void keepSpareCluster() {
-        keepsSpare = true;
+        keepsSpareCluster = true;
     }
 
     /** Makes the welcome lesson's servers start when it opens. By default they start when an input needs them. */
@@ -125,57 +125,60 @@ public final class SessionHost implements AutoCloseable {
     }
 
     void beforeCheck() {
-        changeSpare(Clusters::cancelStartAhead);
+        changeSpareCluster(Clusters::cancelStartAhead);
     }
 
     void afterCheck() {
-        active.flatMap(each -> each.session().latestReport())
-                .filter(report -> keepsSpare && report.outcome() == Verdict.Outcome.PASS)
+        activeSession
+                .flatMap(each -> each.session().latestReport())
+                .filter(report -> keepsSpareCluster && report.outcome() == Verdict.Outcome.PASS)
                 .flatMap(passed -> nextLab.get())
                 .ifPresentOrElse(
-                        next -> changeSpare(own -> own.startAhead(next, next instanceof Drill)),
-                        () -> changeSpare(Clusters::startSpareIfNotReusable));
+                        next -> changeSpareCluster(
+                                clusterManager -> clusterManager.startAhead(next, next instanceof Drill)),
+                        () -> changeSpareCluster(Clusters::startSpareIfNotReusable));
     }
 
     /** Starts or stops the spare cluster in the background, since an old spare may have to stop first. Runs before the next preparation. */
-    private void changeSpare(Consumer<Clusters> change) {
-        if (keepsSpare && !preparing.isShutdown()) {
-            preparing.execute(() -> clusters.ifPresent(change));
+    private void changeSpareCluster(Consumer<Clusters> change) {
+        if (keepsSpareCluster && !preparationExecutor.isShutdown()) {
+            preparationExecutor.execute(() -> clusters.ifPresent(change));
         }
     }
 
     /** Ends the current session, and prepares the cluster of {@code session} in the background. */
     void activate(AttemptSession session, Optional<Lab> lab, long seed) {
-        boolean lastFailed = active.flatMap(Active::preparation)
+        boolean lastFailed = activeSession
+                .flatMap(ActiveSession::preparation)
                 .filter(ClusterPreparation::failed)
                 .isPresent();
         interpreters.disconnect();
         deactivate();
         if (lab.isEmpty()) {
-            changeSpare(Clusters::dropSpare);
+            changeSpareCluster(Clusters::dropSpare);
         }
         Optional<ClusterPreparation> preparation = lab.map(each -> ClusterPreparation.begin(
-                each, seed, source(session, lastFailed || session.needsNewServers()), preparing));
+                each, seed, source(session, lastFailed || session.needsNewServers()), preparationExecutor));
         Page advice = session.isInLesson()
                 ? Page.of(Span.plain("You can read on without servers: /next shows the next part."))
                 : Page.empty();
         preparation.ifPresent(each -> each.onFailure(
                 message -> screen.showEvent(Page.of(Span.bad(message)).then(advice))));
-        active = Optional.of(new Active(session, preparation));
+        activeSession = Optional.of(new ActiveSession(session, preparation));
     }
 
     private void deactivate() {
-        active.flatMap(Active::preparation).ifPresent(ClusterPreparation::abandon);
-        active = Optional.empty();
+        activeSession.flatMap(ActiveSession::preparation).ifPresent(ClusterPreparation::abandon);
+        activeSession = Optional.empty();
     }
 
     boolean isCurrent(AttemptSession session) {
-        return active.filter(each -> each.session().equals(session)).isPresent();
+        return activeSession.filter(each -> each.session().equals(session)).isPresent();
     }
 
     /** Empty unless {@code session} is the current session, so that no other session can reach the cluster. */
     Optional<ClusterPreparation> preparation(AttemptSession session) {
-        return active.filter(each -> each.session().equals(session)).flatMap(Active::preparation);
+        return activeSession.filter(each -> each.session().equals(session)).flatMap(ActiveSession::preparation);
     }
 
     Optional<ClusterWatch> watch() {
@@ -187,16 +190,18 @@ public final class SessionHost implements AutoCloseable {
             interpreters.refusal(lab).ifPresent(sentence -> {
                 throw new ClusterException(sentence);
             });
-            Clusters own = clusterSource.get();
-            clusters = Optional.of(own);
-            Attempt attempt = onNewServers ? own.beginFresh(lab, seed, progress) : own.begin(lab, seed, progress);
+            Clusters clusterManager = clusterSource.get();
+            clusters = Optional.of(clusterManager);
+            Attempt attempt = onNewServers
+                    ? clusterManager.beginFresh(lab, seed, progress)
+                    : clusterManager.begin(lab, seed, progress);
             interpreters.prestartWorkers(lab.programs());
             Optional<ClusterWatch> watch = watch();
-            if (!watch.equals(subscribed)) {
-                subscribed = watch;
+            if (!watch.equals(subscribedWatch)) {
+                subscribedWatch = watch;
                 watch.ifPresent(this::reportChanges);
             }
-            watch.map(ClusterWatch::latest).ifPresent(session::observed);
+            watch.map(ClusterWatch::latest).ifPresent(session::recordObservation);
             return attempt;
         };
     }
@@ -211,7 +216,7 @@ public final class SessionHost implements AutoCloseable {
         unsubscribe = watch.subscribe(now -> {
             List<String> changes = clusterChanges.confirmedBy(now);
             if (!changes.isEmpty()) {
-                active.ifPresent(each -> each.session().observed(now));
+                activeSession.ifPresent(each -> each.session().recordObservation(now));
             }
             // A check reports its own actions on the servers.
             if (!isChecking) {
@@ -225,9 +230,9 @@ public final class SessionHost implements AutoCloseable {
     public void close() {
         // Deactivate first, so that the interrupted start of a cluster is not reported as a failure.
         deactivate();
-        preparing.shutdownNow();
+        preparationExecutor.shutdownNow();
         try {
-            if (!preparing.awaitTermination(CANCEL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!preparationExecutor.awaitTermination(CANCEL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 screen.show(Page.of(Span.warning("The start of a cluster could not be cancelled in time.")));
             }
         } catch (InterruptedException e) {

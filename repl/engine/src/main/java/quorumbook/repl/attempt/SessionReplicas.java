@@ -19,7 +19,7 @@ import quorumbook.repl.page.timeline.Timeline;
 
 /** Decides when an attempt's Kafka replicas are read. This class has no thread, so nothing is read while the prompt runs a check. */
 public final class SessionReplicas {
-    private static final Duration BUDGET = Duration.ofMillis(700);
+    private static final Duration READ_TIME_LIMIT = Duration.ofMillis(700);
 
     private final AttemptSession session;
     private Optional<ReplicaWatch> watch = Optional.empty();
@@ -34,23 +34,23 @@ public final class SessionReplicas {
     }
 
     /** Reads the replicas of the wanted partitions. Empty if there are no brokers, or if they are not ready yet. */
-    public Optional<ReplicaWatch.PollResult> read(Predicate<PartitionSight> wanted, Duration budget) {
+    public Optional<ReplicaWatch.PollResult> read(Predicate<PartitionSight> wanted, Duration timeLimit) {
         return session.observation()
-                .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), budget)));
+                .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), timeLimit)));
     }
 
     /** Discards the cached state of the replicas; see {@link ReplicaWatch#invalidateCache}. */
-    public void forgetReadings() {
+    public void invalidateCache() {
         watch().ifPresent(ReplicaWatch::invalidateCache);
     }
 
-    public List<Discard> discards() {
+    public List<Discard> discardedRecords() {
         return watch().map(ReplicaWatch::discards).orElse(List.of());
     }
 
     /** Reads the replicas if a node is not running, because logs diverge then, and the input may make a broker truncate its log. */
     void beforeInput() {
-        readIf(session.attemptNow().stream()
+        readIf(session.attemptIfReady().stream()
                 .flatMap(attempt -> attempt.cluster().conditions().values().stream())
                 .anyMatch(condition -> condition != Condition.RUNNING));
     }
@@ -62,7 +62,7 @@ public final class SessionReplicas {
     /** The records that replicas have discarded, as events for the timeline. */
     List<Event> events() {
         readIf(true);
-        return discards().stream()
+        return discardedRecords().stream()
                 .<Event>map(each -> Timeline.DISCARDED.of(each.broker()).event(each.at(), each.sentence()))
                 .toList();
     }
@@ -70,7 +70,7 @@ public final class SessionReplicas {
     private void readIf(boolean isDue) {
         if (isDue && session.screen().isAttended() && showsRecords()) {
             try {
-                read(any -> true, BUDGET);
+                read(any -> true, READ_TIME_LIMIT);
             } catch (RuntimeException e) {
                 // A failed read must not prevent the learner's input from running.
                 Unexpected.logFailedPoll("a look at the replicas failed", e);
@@ -80,7 +80,7 @@ public final class SessionReplicas {
 
     private synchronized Optional<ReplicaWatch> watch() {
         if (watch.isEmpty()) {
-            watch = session.attemptNow()
+            watch = session.attemptIfReady()
                     .map(Attempt::cluster)
                     .filter(cluster -> !cluster.bootstrapServers().isEmpty())
                     .map(cluster -> new ReplicaWatch(cluster, this::wasAcknowledged));
@@ -91,7 +91,7 @@ public final class SessionReplicas {
     /** Only the exercise's own writes are in the history. The acknowledgements of the learner's producers are unknown. */
     private boolean wasAcknowledged(PartitionSight partition, long offset, String value) {
         Optional<Position> position = Optional.of(Position.offset(partition.topic(), partition.partition(), offset));
-        return session.attemptNow().stream()
+        return session.attemptIfReady().stream()
                 .flatMap(attempt -> Operations.of(attempt.history()).where(Operation::isOk).stream())
                 .anyMatch(send -> send.position().equals(position)
                         && send.request().value().equals(Optional.of(value)));

@@ -46,12 +46,12 @@ public final class Submission {
      * exercise's faults, which a learner must not choose.
      */
     public static OptionalLong answeredSeed(Lab lab, String submission) {
-        Optional<Long> written = headerOf(lab.id().toString())
+        Optional<Long> headerSeed = headerOf(lab.id().toString())
                 .in(submission)
                 .filter(header -> lab.isForOneDraw() && header.group(1) != null)
                 .map(header -> Long.parseLong(header.group(1)))
                 .findFirst();
-        return written.map(OptionalLong::of).orElseGet(() -> seedOfCause(lab, submission));
+        return headerSeed.map(OptionalLong::of).orElseGet(() -> seedOfCause(lab, submission));
     }
 
     /** The id among {@code exercises} that the submission's first line names, if any. */
@@ -87,10 +87,10 @@ public final class Submission {
 
     /** Compares two submissions without the comment lines that a check or {@code /answer} writes, which do not change the work. */
     public static boolean isSameWork(String one, String other) {
-        return withoutNotes(one).equals(withoutNotes(other));
+        return withoutGeneratedComments(one).equals(withoutGeneratedComments(other));
     }
 
-    public static String withoutNotes(String submission) {
+    public static String withoutGeneratedComments(String submission) {
         return PromptVerdict.removedFrom(AnswerNote.removedFrom(submission));
     }
 

@@ -26,12 +26,12 @@ final class TimelineEvents {
     private static final int MAX_LINE_LENGTH = 120;
 
     private final List<Event> events = new ArrayList<>();
-    private Instant begun = Instant.EPOCH;
+    private Instant attemptStart = Instant.EPOCH;
 
     /** Marks the start of the attempt. Earlier lines of the server logs belong to other attempts. */
     synchronized void begin() {
 
-        begun = Instant.now();
+        attemptStart = Instant.now();
     }
 
     synchronized void addInput(String input) {
@@ -47,14 +47,14 @@ final class TimelineEvents {
     }
 
     /** Merges the attempt's history with all other known events. The result is unordered and has no duplicates. */
-    History mergeWith(Attempt attempt, Optional<History> checked, List<Event> discards) {
-        Set<Event> all = new LinkedHashSet<>(discards);
+    History mergeWith(Attempt attempt, Optional<History> checkedHistory, List<Event> discardEvents) {
+        Set<Event> all = new LinkedHashSet<>(discardEvents);
         Instant from;
         synchronized (this) {
             all.addAll(events);
-            from = begun;
+            from = attemptStart;
         }
-        checked.ifPresent(history -> all.addAll(history.events()));
+        checkedHistory.ifPresent(history -> all.addAll(history.events()));
         all.addAll(attempt.history().events());
         for (NodeSpec server : attempt.cluster().spec().nodes()) {
             all.addAll(
@@ -70,14 +70,16 @@ final class TimelineEvents {
 
     private static List<Event> elections(Attempt attempt, NodeSpec server) {
         List<String> lines = attempt.cluster().serverLog(server.id());
-        List<Event> found = new ArrayList<>();
+        List<Event> electionEvents = new ArrayList<>();
         for (ElectionLog log : ElectionLog.ofEach(server.serverId(), lines, Instant.now())) {
             log.ballots()
-                    .forEach(ballot -> found.add(new Event.Voted(
+                    .forEach(ballot -> electionEvents.add(new Event.Voted(
                             ballot.at(), server.id(), ballot.round(), ballot.leader(), ballot.zxid(), ballot.epoch())));
-            log.reigns().forEach(term -> found.add(new Event.Led(term.at(), "ensemble", server.id(), term.epoch())));
+            log.reigns()
+                    .forEach(term ->
+                            electionEvents.add(new Event.Led(term.at(), "ensemble", server.id(), term.epoch())));
         }
-        return found;
+        return electionEvents;
     }
 
     private static List<Event> controllers(Attempt attempt, NodeId node) {
@@ -89,16 +91,16 @@ final class TimelineEvents {
 
     /** The ends of the sessions that the learner opened. Every up-to-date server stores the same events, so duplicates are removed. */
     private static List<Event> sessionEnds(Attempt attempt) {
-        Set<Long> opened = attempt.history().all(Event.SessionOpened.class).stream()
+        Set<Long> openedSessionIds = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)
                 .collect(Collectors.toSet());
-        return opened.isEmpty()
+        return openedSessionIds.isEmpty()
                 ? List.of()
                 : attempt.cluster().spec().nodes().stream()
                         .map(NodeSpec::id)
                         .filter(id -> id.kind() == NodeId.Kind.ZK)
                         .flatMap(id -> Stored.on(attempt.cluster(), id).sessionEnds().stream())
-                        .filter(end -> opened.contains(end.session()))
+                        .filter(end -> openedSessionIds.contains(end.session()))
                         .distinct()
                         .<Event>map(end -> new Event.SessionEnded(end.at(), end.session(), end.zxid(), end.expired()))
                         .toList();

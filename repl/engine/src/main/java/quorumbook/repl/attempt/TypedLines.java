@@ -13,68 +13,68 @@ import quorumbook.repl.input.ShellCommand;
 
 /** The lines typed in an attempt, oldest first, including the standard input that was typed for the tools that they ran. */
 public final class TypedLines {
-    private final List<Typed> lines = new ArrayList<>();
-    private final List<Fact> beforeNext = new ArrayList<>();
+    private final List<RecordedInput> lines = new ArrayList<>();
+    private final List<Fact> factsForNextLine = new ArrayList<>();
     private Map<NodeId, Endpoint> addresses = Map.of();
 
     /** Whether the last line is the input that is running now. False if the running input is one of the many that are not recorded. */
-    private boolean isRunning;
+    private boolean isLastLineRunning;
 
     void add(String text) {
-        lines.add(new Typed(text, beforeNext));
-        beforeNext.clear();
-        isRunning = true;
+        lines.add(new RecordedInput(text, factsForNextLine));
+        factsForNextLine.clear();
+        isLastLineRunning = true;
     }
 
     /** Adds the lines of a stored attempt. Used by a session that runs nothing, and only writes that attempt's submission. */
-    public void addStored(List<Typed> stored) {
+    public void addStored(List<RecordedInput> stored) {
         lines.addAll(stored);
     }
 
     /** Appends the standard input that the learner typed for the last line's tool, so that a replay can supply it too. */
     public void appendToolInput(List<String> input) {
-        if (isRunning && !input.isEmpty()) {
+        if (isLastLineRunning && !input.isEmpty()) {
             replaceLast(line -> line.withText(ShellCommand.withHereDocument(line.text(), input)));
         }
     }
 
     /** Replaces the last line with the command and its input as a here-document, because the grader will not have the input file. */
     public void inlineInput(String command, List<String> input) {
-        if (isRunning && ShellCommand.fits(command, input)) {
+        if (isLastLineRunning && ShellCommand.fits(command, input)) {
             replaceLast(line -> line.withText(ShellCommand.withHereDocument(command, input)));
         }
     }
 
     /** Removes the running input, which had no effect. The facts about events before it move to the next line. */
-    public void dropRunning() {
-        if (isRunning) {
+    public void dropRunningInput() {
+        if (isLastLineRunning) {
             lines.remove(lines.size() - 1).facts().stream()
                     .filter(fact -> fact instanceof Fact.AfterExpiry || fact instanceof Fact.AfterRepair)
-                    .forEach(beforeNext::add);
-            isRunning = false;
+                    .forEach(factsForNextLine::add);
+            isLastLineRunning = false;
         }
     }
 
     /** Adds a fact about the running input, if that input is recorded. */
-    public void note(Fact fact) {
-        if (isRunning) {
+    public void addFact(Fact fact) {
+        if (isLastLineRunning) {
             replaceLast(line -> line.with(fact));
         }
     }
 
-    void noteBeforeNext(Fact fact) {
-        beforeNext.add(fact);
+    void addFactForNextLine(Fact fact) {
+        factsForNextLine.add(fact);
     }
 
-    boolean isRunning() {
-        return isRunning;
+    boolean isLastLineRunning() {
+        return isLastLineRunning;
     }
 
     void inputEnded() {
-        isRunning = false;
+        isLastLineRunning = false;
     }
 
-    void noteAddresses(Cluster cluster) {
+    void recordAddresses(Cluster cluster) {
         if (addresses.isEmpty()) {
             addresses = cluster.spec().nodes().stream()
                     .map(NodeSpec::id)
@@ -87,12 +87,12 @@ public final class TypedLines {
         return addresses;
     }
 
-    private void replaceLast(UnaryOperator<Typed> change) {
+    private void replaceLast(UnaryOperator<RecordedInput> change) {
         int last = lines.size() - 1;
         lines.set(last, change.apply(lines.get(last)));
     }
 
-    public List<Typed> all() {
+    public List<RecordedInput> all() {
         return List.copyOf(lines);
     }
 }

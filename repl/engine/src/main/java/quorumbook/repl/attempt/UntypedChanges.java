@@ -22,37 +22,37 @@ final class UntypedChanges {
     private static final Pattern MAY_EXPIRE =
             Pattern.compile("^zk\\s.*\\bcreate\\b.*\\s-[a-z]*[cet]|CONTAINER|WITH_TTL|EPHEMERAL");
 
-    private final TypedLines typed;
+    private final TypedLines typedLines;
     private boolean readsLog;
-    private Optional<Zxid> readUpTo = Optional.empty();
+    private Optional<Zxid> lastReadZxid = Optional.empty();
 
-    UntypedChanges(TypedLines typed) {
-        this.typed = typed;
+    UntypedChanges(TypedLines typedLines) {
+        this.typedLines = typedLines;
     }
 
     void beforeLine(String input, Optional<Attempt> attempt) {
         readsLog |= MAY_EXPIRE.matcher(input).find();
-        attempt.ifPresent(
-                now -> newExpiries(now, (expiry, log) -> typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()))));
+        attempt.ifPresent(now -> forEachNewExpiry(
+                now, (expiry, log) -> typedLines.addFactForNextLine(new Fact.AfterExpiry(expiry.path()))));
     }
 
     /** Records new expiries. If the line recreated the znode, the expiry precedes this line; otherwise it precedes the next line. */
     void afterLine(Attempt attempt) {
-        newExpiries(attempt, (expiry, log) -> {
+        forEachNewExpiry(attempt, (expiry, log) -> {
             if (log.changesOf(expiry.path(), expiry.deleted()).isEmpty()) {
-                typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()));
+                typedLines.addFactForNextLine(new Fact.AfterExpiry(expiry.path()));
             } else {
-                typed.note(new Fact.AfterExpiry(expiry.path()));
+                typedLines.addFact(new Fact.AfterExpiry(expiry.path()));
             }
         });
     }
 
     /** @param before the conditions of the servers when the check began */
     void afterCheck(Attempt attempt, Map<NodeId, Condition> before) {
-        Zxid lastOfLearner = readUpTo.orElse(Zxid.of(0));
-        newExpiries(attempt, (expiry, log) -> {
-            if (expiry.created().compareTo(lastOfLearner) <= 0) {
-                typed.noteBeforeNext(new Fact.AfterExpiry(expiry.path()));
+        Zxid lastZxidBeforeCheck = lastReadZxid.orElse(Zxid.of(0));
+        forEachNewExpiry(attempt, (expiry, log) -> {
+            if (expiry.created().compareTo(lastZxidBeforeCheck) <= 0) {
+                typedLines.addFactForNextLine(new Fact.AfterExpiry(expiry.path()));
             }
         });
         // Record repaired servers only if no clean-up is running, because it may still stop the servers that the trial
@@ -60,13 +60,13 @@ final class UntypedChanges {
         if (CleanUp.latest(attempt.bench()).filter(each -> !each.isDone()).isEmpty()) {
             new TreeMap<>(before).forEach((server, condition) -> {
                 if (condition != Condition.RUNNING && attempt.cluster().condition(server) == Condition.RUNNING) {
-                    typed.noteBeforeNext(new Fact.AfterRepair(server, condition));
+                    typedLines.addFactForNextLine(new Fact.AfterRepair(server, condition));
                 }
             });
         }
     }
 
-    private void newExpiries(Attempt attempt, BiConsumer<Expiry, Stored> found) {
+    private void forEachNewExpiry(Attempt attempt, BiConsumer<Expiry, Stored> action) {
         Cluster cluster = attempt.cluster();
         // Skip Kafka clusters. The brokers' znodes expire too, and /await already waits for the consequences.
         if (!readsLog || !cluster.bootstrapServers().isEmpty()) {
@@ -74,10 +74,10 @@ final class UntypedChanges {
         }
         try {
             runningServer(cluster).map(server -> Stored.on(cluster, server)).ifPresent(log -> {
-                readUpTo.ifPresent(last -> log.expiries().stream()
+                lastReadZxid.ifPresent(last -> log.expiries().stream()
                         .filter(expiry -> expiry.deleted().compareTo(last) > 0)
-                        .forEach(expiry -> found.accept(expiry, log)));
-                readUpTo = Optional.of(log.lastZxid().orElse(Zxid.of(0)));
+                        .forEach(expiry -> action.accept(expiry, log)));
+                lastReadZxid = Optional.of(log.lastZxid().orElse(Zxid.of(0)));
             });
         } catch (ClusterException e) {
             Unexpected.logFailedPoll("cannot tell which znodes have expired", e);

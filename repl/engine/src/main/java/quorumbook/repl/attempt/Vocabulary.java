@@ -27,7 +27,7 @@ public final class Vocabulary {
         this.kafka = kafka;
     }
 
-    public List<Suggestion> java(String source, int cursor) {
+    public List<Suggestion> completeJava(String source, int cursor) {
         return java.get().complete(source, cursor).stream()
                 .map(each -> new Suggestion(each.from(), each.text(), each.isFinal(), "", ""))
                 .toList();
@@ -66,11 +66,11 @@ public final class Vocabulary {
         return zk.children(path);
     }
 
-    public List<String> tools() {
+    public List<String> kafkaToolNames() {
         return kafka.names();
     }
 
-    public List<String> toolOptions(String tool) {
+    public List<String> kafkaToolOptions(String tool) {
         return kafka.options(tool);
     }
 }

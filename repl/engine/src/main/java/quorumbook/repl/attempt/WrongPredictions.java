@@ -24,59 +24,59 @@ import quorumbook.repl.page.Span;
  * The learner's wrong predictions, for display only. A check ends at its first wrong answer. So {@link #of} corrects that answer in a copy
  * of the history, and judges the copy to find the next wrong answer.
  *
- * @param hasUnnamed whether any wrong prediction is not mentioned in the report's verdicts
+ * @param hasUnmentionedAnswers whether any wrong prediction is not mentioned in the report's verdicts
  */
-public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
+public record WrongPredictions(List<Event.Predicted> all, boolean hasUnmentionedAnswers) {
 
-    private record Named(Event.Predicted answer, String actual) {}
+    private record WrongAnswer(Event.Predicted answer, String actual) {}
 
     public static WrongPredictions of(Lab lab, Report report) {
-        Map<String, Event.Predicted> found = new HashMap<>();
-        Deque<Named> waiting = new ArrayDeque<>(namedIn(report));
-        long named = waiting.stream()
+        Map<String, Event.Predicted> wrongByQuestion = new HashMap<>();
+        Deque<WrongAnswer> pendingAnswers = new ArrayDeque<>(wrongAnswersIn(report));
+        long mentioned = pendingAnswers.stream()
                 .map(each -> each.answer().question())
                 .distinct()
                 .count();
         Report copy = report;
-        while (!waiting.isEmpty()) {
-            Named wrong = waiting.remove();
-            if (found.putIfAbsent(wrong.answer().question(), wrong.answer()) == null) {
-                copy = corrected(lab, copy.history(), wrong).orElse(copy);
-                waiting.addAll(namedIn(copy));
+        while (!pendingAnswers.isEmpty()) {
+            WrongAnswer wrong = pendingAnswers.remove();
+            if (wrongByQuestion.putIfAbsent(wrong.answer().question(), wrong.answer()) == null) {
+                copy = withCorrectedAnswer(lab, copy.history(), wrong).orElse(copy);
+                pendingAnswers.addAll(wrongAnswersIn(copy));
             }
         }
         return new WrongPredictions(
                 lab.questions().keySet().stream()
-                        .filter(found::containsKey)
-                        .map(found::get)
+                        .filter(wrongByQuestion::containsKey)
+                        .map(wrongByQuestion::get)
                         .toList(),
-                found.size() > named);
+                wrongByQuestion.size() > mentioned);
     }
 
     /** Lists the questions with wrong answers. Empty if the verdicts already mention them all. */
     public Page page() {
         List<String> questions = all.stream().map(Event.Predicted::question).toList();
-        return hasUnnamed
+        return hasUnmentionedAnswers
                 ? Page.of(Span.bad(Message.of("Your answers to these questions are wrong: {0}.", questions)))
                 : Page.empty();
     }
 
-    private static List<Named> namedIn(Report report) {
-        List<Named> named = new ArrayList<>();
+    private static List<WrongAnswer> wrongAnswersIn(Report report) {
+        List<WrongAnswer> mentioned = new ArrayList<>();
         for (Report.Judged judged : report.judged()) {
             for (Event event : report.evidence(judged)) {
                 if (event instanceof Event.Predicted answer
                         && judged.verdict() instanceof Verdict.Fail fail
                         && !Headline.of(report, judged).showsExpected()) {
-                    named.add(new Named(answer, fail.actual()));
+                    mentioned.add(new WrongAnswer(answer, fail.actual()));
                 }
             }
         }
-        return named;
+        return mentioned;
     }
 
     /** The report with that answer corrected, if one of the question's choices or of the values in the verdict's text is right. */
-    private static Optional<Report> corrected(Lab lab, History history, Named wrong) {
+    private static Optional<Report> withCorrectedAnswer(Lab lab, History history, WrongAnswer wrong) {
         String question = wrong.answer().question();
         Stream<String> choices = lab instanceof Exercise exercise
                 ? exercise.possibleAnswers(history.given(), question).stream().flatMap(type -> type.choices().stream())
@@ -85,7 +85,7 @@ public record WrongPredictions(List<Event.Predicted> all, boolean hasUnnamed) {
         return Stream.concat(choices, values)
                 .filter(answer -> lab.isReadable(history.given(), question, answer))
                 .map(answer -> Report.of(lab, withAnswer(history, question, answer)))
-                .filter(report -> namedIn(report).stream()
+                .filter(report -> wrongAnswersIn(report).stream()
                         .noneMatch(each -> each.answer().question().equals(question)))
                 .findFirst();
     }

@@ -63,7 +63,8 @@ class CheckProgressTest {
         History history =
                 new History(new Given(seed, Map.of()), List.of(ExtendedCheck.BEGUN.event(Instant.EPOCH, true)));
 
-        assertThat(progress.next(new Report(LabId.of("zookeeper/tree"), seed, judged, history), LastCase.UNKNOWN)
+        assertThat(progress.compareAndRemember(
+                                new Report(LabId.of("zookeeper/tree"), seed, judged, history), LastCase.UNKNOWN)
                         .plainText())
                 .contains("Checks passed: 1 of 1. That does not count the extended check.");
     }
@@ -75,6 +76,6 @@ class CheckProgressTest {
                 .toList();
         Report report =
                 new Report(LabId.of("zookeeper/tree"), seed, judged, new History(new Given(seed, Map.of()), List.of()));
-        return progress.next(report, lastCase).plainText().lines().toList();
+        return progress.compareAndRemember(report, lastCase).plainText().lines().toList();
     }
 }

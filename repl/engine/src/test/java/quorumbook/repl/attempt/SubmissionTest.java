@@ -36,7 +36,7 @@ class SubmissionTest {
 
         assertThat(Submission.answeredSeed(new NodeKinds(), saved)).hasValue(42);
         assertThat(AnswerNote.in(saved)).isEqualTo(AnswerNote.OPENED);
-        assertThat(PromptVerdict.in(saved)).contains(new PromptVerdict(true, List.of(), List.of()));
+        assertThat(PromptVerdict.readFrom(saved)).contains(new PromptVerdict(true, List.of(), List.of()));
         assertThat(Submission.withoutHeader("zookeeper/node-kinds", saved)).isEqualTo("//\n//\n");
     }
 
@@ -46,19 +46,19 @@ class SubmissionTest {
                 new PromptVerdict(false, List.of(), List.of()),
                 new PromptVerdict(false, List.of("a-b"), List.of()),
                 new PromptVerdict(false, List.of("a-b", "c"), List.of("d", "e")))) {
-            assertThat(PromptVerdict.in("zk ls /\n" + verdict.line())).contains(verdict);
+            assertThat(PromptVerdict.readFrom("zk ls /\n" + verdict.line())).contains(verdict);
         }
     }
 
     @Test
     void aCommentOnAnInputBelongsToOneOfItsRepetitions() {
-        List<Typed> typed = List.of(
-                new Typed("kafka-topics --list"),
-                new Typed("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(15))),
-                new Typed("kafka-console-producer <<END\nzk create /a\nEND"),
-                new Typed("zk create /a", new Fact.Failed()),
-                new Typed("zk create /a"));
-        List<String> inputs = typed.stream().map(Typed::text).toList();
+        List<RecordedInput> typed = List.of(
+                new RecordedInput("kafka-topics --list"),
+                new RecordedInput("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(15))),
+                new RecordedInput("kafka-console-producer <<END\nzk create /a\nEND"),
+                new RecordedInput("zk create /a", new Fact.Failed()),
+                new RecordedInput("zk create /a"));
+        List<String> inputs = typed.stream().map(RecordedInput::text).toList();
 
         String text = EndMarks.addTo(InputReader.write(inputs), typed);
 

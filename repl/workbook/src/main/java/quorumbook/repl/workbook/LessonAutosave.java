@@ -18,7 +18,7 @@ final class LessonAutosave {
 
     /** Returns whether there were new inputs to save. */
     boolean saveInputs() {
-        int inputs = lesson.session().typed().all().size();
+        int inputs = lesson.session().typedLines().all().size();
         if (!lesson.session().hasExercise() || inputs == savedInputs) {
             return false;
         }
@@ -71,8 +71,8 @@ final class LessonAutosave {
 
     private String linesToRestore() {
         String lines = InputReader.write(
-                lesson.restorable(HandInLines.of(lesson.session().typed())));
-        return HandInLines.withEndMarks(lines, lesson.session().typed(), Map.of());
+                lesson.restorable(HandInLines.of(lesson.session().typedLines())));
+        return HandInLines.withEndMarks(lines, lesson.session().typedLines(), Map.of());
     }
 
     /** The attempt's files; empty if they cannot be read. A read error must not prevent leaving the lesson, and the files stay on disk. */

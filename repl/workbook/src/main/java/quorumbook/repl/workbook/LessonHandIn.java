@@ -39,7 +39,7 @@ public final class LessonHandIn {
                         lesson.program().orElseThrow(),
                         lesson.session(),
                         lesson.reading().examples(),
-                        HandInLines.of(lesson.session().typed()))
+                        HandInLines.of(lesson.session().typedLines()))
                 .text(code, header(), lesson.edits().orElseThrow().typedAndLeftOut(code)));
     }
 
@@ -51,7 +51,7 @@ public final class LessonHandIn {
 
     private String withMarks(String text) {
         String work = HandInLines.withEndMarks(
-                text, lesson.session().typed(), lesson.session().given().values());
+                text, lesson.session().typedLines(), lesson.session().given().values());
         return work
                 + checked.filter(last -> Submission.isSameWork(last.work(), work))
                         .map(last -> last.verdict().line())
@@ -78,7 +78,7 @@ public final class LessonHandIn {
     public Optional<String> work() throws InterruptedException {
         if (lesson.program().isPresent()) {
             boolean hasWork = data.programs().origin(lesson.id()).isPresent()
-                    || !lesson.session().typed().all().isEmpty();
+                    || !lesson.session().typedLines().all().isEmpty();
             return hasWork ? Optional.of(submission()) : Optional.empty();
         }
         List<String> inputs = SubmissionInputs.of(lesson);

@@ -276,12 +276,12 @@ public final class LessonNavigator {
         OpenLesson stored = create(id, seed, 0);
         String lines = inputs.orElse("");
         stored.session()
-                .typed()
+                .typedLines()
                 .addStored(EndMarks.read(lines, new InputReader(host.interpreters()::isUnfinished).split(lines)));
         return stored.handIn()
                 .work()
-                .map(work ->
-                        work + PromptVerdict.in(lines).map(PromptVerdict::line).orElse(""));
+                .map(work -> work
+                        + PromptVerdict.readFrom(lines).map(PromptVerdict::line).orElse(""));
     }
 
     private OpenLesson create(LessonId id, long seed, int step) {

@@ -33,11 +33,11 @@ public final class LessonOffer {
         if (!session.hasExercise() && session.serversFailedToStart()) {
             return Optional.of("/next");
         }
-        if (offersRestore && session.typed().all().isEmpty()) {
+        if (offersRestore && session.typedLines().all().isEmpty()) {
             return Optional.of("/restore");
         }
         Optional<String> next = reading.offered(question -> !session.hasExercise()
-                || session.attemptNow()
+                || session.attemptIfReady()
                         .flatMap(attempt -> attempt.lockedIn(question))
                         .isPresent());
         if (!next.equals(Optional.of("/check"))) {
@@ -57,7 +57,7 @@ public final class LessonOffer {
         boolean areAllDown = session.observation()
                 .filter(now -> now.servers().stream().allMatch(server -> server.role() == Role.DOWN))
                 .isPresent();
-        boolean hasStartedOne = session.typed().all().stream()
+        boolean hasStartedOne = session.typedLines().all().stream()
                 .anyMatch(line -> Command.in(line.text()).equals(Optional.of(Command.START)));
         return areAllDown && !hasStartedOne && lesson.reading().commandsInTask().contains(Command.START);
     }
@@ -113,7 +113,7 @@ public final class LessonOffer {
         boolean hasPassed = report.outcome() == Verdict.Outcome.PASS;
         command = Optional.of("/next").filter(any -> hasPassed);
         lesson.session()
-                .attemptNow()
+                .attemptIfReady()
                 .ifPresent(attempt -> worksOnExtended = attempt.bench().isExtendedCheckRequested() && !hasPassed);
         if (report.isSolved()) {
             endRestore();

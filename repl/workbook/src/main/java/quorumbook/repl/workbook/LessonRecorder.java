@@ -5,8 +5,8 @@ import java.util.Optional;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.SessionListener;
-import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.workbook.program.LearnerProgram;
 
@@ -83,7 +83,7 @@ final class LessonRecorder implements SessionListener {
         lesson.offer().checked(report);
         data.progress().checked(lesson.id(), report);
         data.classroom().progress().checked(lesson.id(), report.ordinary());
-        lesson.session().attemptNow().ifPresent(attempt -> KnownResults.afterCheck(attempt, report.ordinary()));
+        lesson.session().attemptIfReady().ifPresent(attempt -> KnownResults.afterCheck(attempt, report.ordinary()));
         if (report.isSolved()) {
             lesson.setSolved(true);
             data.unfinished().archive(lesson.id());
@@ -100,10 +100,10 @@ final class LessonRecorder implements SessionListener {
         lesson.program()
                 .filter(any -> lesson.session().screen().isAttended())
                 .ifPresent(LearnerProgram::prepareCompiler);
-        List<Typed> typed = lesson.session().typed().all();
+        List<RecordedInput> typed = lesson.session().typedLines().all();
         if (lesson.autosave().saveInputs()) {
             lesson.session()
-                    .attemptNow()
+                    .attemptIfReady()
                     .ifPresent(attempt -> KnownResults.afterInput(
                             attempt,
                             lesson.reading(),

@@ -157,7 +157,7 @@ public final class OpenLesson {
 
     /** Whether ending the session would lose work that no stored solution has. */
     boolean hasUnfinishedWork() {
-        int inputs = session.typed().all().size();
+        int inputs = session.typedLines().all().size();
         return session.hasExercise()
                 && !isSolved
                 && (inputs > 0 || !autosave.readableFiles().isEmpty());
@@ -165,7 +165,7 @@ public final class OpenLesson {
 
     /** The files that the exercise judges, which the learner may have written in an editor. */
     Map<String, String> files() {
-        return session.attemptNow()
+        return session.attemptIfReady()
                 .map(attempt -> attempt.lab().files(attempt.bench()))
                 .orElse(Map.of());
     }

@@ -71,7 +71,7 @@ public final class Playground implements AutoCloseable {
 
     /** Binds the standard ports of servers that are down, so that no other program takes those ports before {@link #freePorts}. */
     public void occupyPorts() {
-        Optional<Cluster> ready = session.attemptNow().map(Attempt::cluster);
+        Optional<Cluster> ready = session.attemptIfReady().map(Attempt::cluster);
         ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
                 .filter(port -> cluster.client(port.node()).port() == port.number())
                 .filter(port -> List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(port.node())))

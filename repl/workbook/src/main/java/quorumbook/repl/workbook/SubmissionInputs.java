@@ -26,7 +26,7 @@ final class SubmissionInputs {
             return FilesInJava.inputsThatWrite(files);
         }
         AttemptSession session = lesson.session();
-        List<String> typed = HandInLines.of(session.typed());
+        List<String> typed = HandInLines.of(session.typedLines());
         String java = typed.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)
                 .collect(Collectors.joining("\n"));
@@ -38,9 +38,9 @@ final class SubmissionInputs {
         String own = String.join("\n", lesson.definitions());
         Stream<String> before = session.interpreters().definitionsUsedBy(own + "\n" + java).stream()
                 .filter(each -> fits(each, session.given().values()))
-                .filter(each -> session.typed().all().stream()
+                .filter(each -> session.typedLines().all().stream()
                         .noneMatch(input -> LessonDefinitions.isWrittenIn(input.text(), each)))
-                .map(each -> HandInLines.withServerNames(each, session.typed()));
+                .map(each -> HandInLines.withServerNames(each, session.typedLines()));
         return Stream.concat(before, typed.stream()).toList();
     }
 

@@ -128,6 +128,6 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
 
     /** Deletes the attempt's files. A workbook would retain them as a learner's work, but a benchmark does not need them. */
     private static void deleteAttemptFiles(Workbook openWorkbook) {
-        openWorkbook.session().attemptNow().ifPresent(Attempt::clear);
+        openWorkbook.session().attemptIfReady().ifPresent(Attempt::clear);
     }
 }

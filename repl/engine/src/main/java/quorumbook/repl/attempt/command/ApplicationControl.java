@@ -12,7 +12,7 @@ final class ApplicationControl {
 
     /** The application, if the exercise has one and the word names it. */
     static Optional<Application> named(AttemptSession session, String word) {
-        return session.attemptNow()
+        return session.attemptIfReady()
                 .filter(any -> word.equals(Application.NAME))
                 .flatMap(attempt -> attempt.bench().findBackground(Application.class));
     }

@@ -54,7 +54,7 @@ final class ErrorExplanations {
         }
         return Resources.withoutDisk()
                 .causeOf(errors)
-                .or(() -> session.attemptNow()
+                .or(() -> session.attemptIfReady()
                         .flatMap(attempt -> attempt.cluster() instanceof DriverCluster cluster
                                 ? cluster.fatalShortage()
                                 : Optional.empty()));

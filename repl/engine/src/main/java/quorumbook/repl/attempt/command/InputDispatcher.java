@@ -56,7 +56,7 @@ public final class InputDispatcher implements InputRunner {
 
     private boolean isTyped() {
         return !commands.isSubmission()
-                && (runningScripts == 0 || commands.session().isTrying());
+                && (runningScripts == 0 || commands.session().isRunningTryCommand());
     }
 
     private boolean isTypedForProgram() {
@@ -111,7 +111,7 @@ public final class InputDispatcher implements InputRunner {
         try {
             Turn turn = dispatchOrExplain(session, input.strip());
             if (turn == Turn.FAILED) {
-                session.typed().note(new Fact.Failed());
+                session.typedLines().addFact(new Fact.Failed());
             }
             return turn;
         } finally {
@@ -181,7 +181,7 @@ public final class InputDispatcher implements InputRunner {
     }
 
     private Turn kafka(AttemptSession session, ToolLines tools, String input) throws Exception {
-        Optional<String> refusal = session.attemptNow()
+        Optional<String> refusal = session.attemptIfReady()
                 .filter(any -> !commands.isSubmission())
                 .flatMap(attempt -> attempt.lab().reasonToRefuseTool(attempt.bench(), input));
         return refusal.isPresent()
@@ -191,7 +191,7 @@ public final class InputDispatcher implements InputRunner {
 
     private boolean guardsPredictions(AttemptSession session) {
         boolean isTyped = session.screen().isAttended() && !commands.isSubmission() && runningScripts == 0;
-        return (isTyped || session.isTrying())
+        return (isTyped || session.isRunningTryCommand())
                 && session.hasExercise()
                 && !session.lab().questions().isEmpty();
     }
@@ -212,14 +212,14 @@ public final class InputDispatcher implements InputRunner {
 
     /** Runs a Kafka tool or Java, and returns when all brokers have received its changes. */
     private static Turn runClient(AttemptSession session, Callable<Boolean> client) throws Exception {
-        int linesBefore = session.typed().all().size();
+        int linesBefore = session.typedLines().all().size();
         boolean succeeded = client.call();
-        if (session.attemptNow().isPresent()) {
+        if (session.attemptIfReady().isPresent()) {
             session.attempt().letBrokersHear();
-            boolean wasRecorded = session.typed().all().size() > linesBefore;
+            boolean wasRecorded = session.typedLines().all().size() > linesBefore;
             // The servers may have settled while the client was starting, and its result may depend on that.
             if (wasRecorded && session.observeRest()) {
-                session.typed().note(new Fact.AfterRest());
+                session.typedLines().addFact(new Fact.AfterSettling());
             }
         }
         return succeeded ? Turn.DONE : Turn.FAILED;
@@ -257,7 +257,7 @@ public final class InputDispatcher implements InputRunner {
             boolean isAtRest = session.observeRest();
             session.recordInput(input);
             if (isAtRest && command != Command.AWAIT) {
-                session.typed().note(new Fact.AfterRest());
+                session.typedLines().addFact(new Fact.AfterSettling());
             }
         }
         try {
@@ -268,8 +268,8 @@ public final class InputDispatcher implements InputRunner {
         } catch (InterruptedException e) {
             // The command was interrupted while it waited. It can have had an effect only if it controls servers and
             // they were ready.
-            if (!command.controlsServers() || session.attemptNow().isEmpty()) {
-                session.typed().dropRunning();
+            if (!command.controlsServers() || session.attemptIfReady().isEmpty()) {
+                session.typedLines().dropRunningInput();
             }
             throw e;
         }
@@ -285,14 +285,14 @@ public final class InputDispatcher implements InputRunner {
                             CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)));
             int interruptsBefore = interrupts.get();
             AttemptSession session = commands.session();
-            boolean wasTrying = session.isTrying();
-            session.setTrying(wasTrying || scripts.triesProgram());
+            boolean wasTrying = session.isRunningTryCommand();
+            session.setRunningTryCommand(wasTrying || scripts.triesProgram());
             runningScripts++;
             try {
                 turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
             } finally {
                 runningScripts--;
-                session.setTrying(wasTrying);
+                session.setRunningTryCommand(wasTrying);
                 stop.ifPresent(timer -> timer.cancel(false));
             }
             if (interrupts.get() != interruptsBefore) {
@@ -378,26 +378,26 @@ public final class InputDispatcher implements InputRunner {
             isPrepared = session.prepareFor(input);
         } finally {
             if (!isPrepared) {
-                session.typed().dropRunning();
+                session.typedLines().dropRunningInput();
             }
         }
         if (!isPrepared) {
             return false;
         }
-        session.interpreters().stopEndsProgram(!commands.isSubmission() || EndMarks.stopEndedProgram(input));
+        session.interpreters().setStopEndsProgram(!commands.isSubmission() || EndMarks.didStopCloseClients(input));
         if (!commands.isSubmission()) {
             ScratchFacts.noteUses(session, input);
         }
-        zkSessions.get(1).ifPresent(id -> session.typed().note(new Fact.InSession(id)));
+        zkSessions.get(1).ifPresent(id -> session.typedLines().addFact(new Fact.InSession(id)));
         Evaluation evaluation = runAndRecordStop(
-                session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.java(input));
+                session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.evaluateJava(input));
         ScratchFacts.noteResults(session, evaluation);
         // Drop an input without effect, unless it opened the session of the client zk: that transaction can decide an
         // election.
         if (interrupts.get() == before
                 && evaluation.hadNoEffect()
                 && zkSessions.equals(session.interpreters().sessions())) {
-            session.typed().dropRunning();
+            session.typedLines().dropRunningInput();
         }
         return evaluation.succeeded();
     }
@@ -411,7 +411,7 @@ public final class InputDispatcher implements InputRunner {
         } finally {
             if (interrupts.get() != before) {
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + 1;
-                session.typed().note(new Fact.Stopped(Duration.ofSeconds(seconds)));
+                session.typedLines().addFact(new Fact.Stopped(Duration.ofSeconds(seconds)));
             }
         }
     }

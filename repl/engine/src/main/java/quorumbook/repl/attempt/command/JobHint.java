@@ -19,8 +19,11 @@ final class JobHint {
     static Evaluation evaluate(AttemptSession session, String java) throws InterruptedException {
         boolean callsTask =
                 RequiredMethods.ofAllChecks(session.lab()).stream().anyMatch(name -> java.startsWith(name + "("));
-        if (!callsTask || session.isTrying() || !session.screen().isAttended() || !BackgroundCall.isPossibleFor(java)) {
-            return session.java(java);
+        if (!callsTask
+                || session.isRunningTryCommand()
+                || !session.screen().isAttended()
+                || !BackgroundCall.isPossibleFor(java)) {
+            return session.evaluateJava(java);
         }
         Page hint = Page.of(
                 Span.faint(
@@ -29,7 +32,7 @@ final class JobHint {
                 () -> session.screen().showEvent(hint),
                 CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS));
         try {
-            return session.java(java);
+            return session.evaluateJava(java);
         } finally {
             timer.cancel(false);
         }

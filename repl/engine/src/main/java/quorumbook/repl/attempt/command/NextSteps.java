@@ -16,7 +16,7 @@ public record NextSteps(boolean needsReset, boolean hasNextButton) {
     public static final NextSteps DEFAULT = new NextSteps(false, false);
 
     public static NextSteps of(AttemptSession session) {
-        boolean needsReset = session.attemptNow()
+        boolean needsReset = session.attemptIfReady()
                 .flatMap(attempt -> ResetReasons.of(attempt, Optional.empty()))
                 .isPresent();
         return new NextSteps(needsReset, session.screen().isInPage());

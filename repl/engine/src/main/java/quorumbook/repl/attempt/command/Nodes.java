@@ -22,7 +22,7 @@ public final class Nodes {
     }
 
     public static List<String> names(AttemptSession session) {
-        return session.attemptNow().map(Attempt::cluster).map(Nodes::names).orElse(List.of());
+        return session.attemptIfReady().map(Attempt::cluster).map(Nodes::names).orElse(List.of());
     }
 
     private static List<String> names(Cluster cluster) {

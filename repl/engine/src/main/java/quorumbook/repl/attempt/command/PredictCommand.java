@@ -52,7 +52,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
     private static Page ask(AttemptSession session, String question) {
         // Pressing Enter at a question runs /predict without an answer, which does not belong in a submission.
-        session.typed().dropRunning();
+        session.typedLines().dropRunningInput();
         Page.Builder page = Page.builder()
                 .line(Span.plain(
                         Objects.requireNonNull(session.lab().questions().get(question))));

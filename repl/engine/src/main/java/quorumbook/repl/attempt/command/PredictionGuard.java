@@ -24,7 +24,7 @@ final class PredictionGuard {
     /** Asks for confirmation if these actions would make an answer too late by the exercise's own rules. */
     void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
         Attempt attempt = session.attempt();
-        if (session.isTrying()) {
+        if (session.isRunningTryCommand()) {
             requireAllAnswers(attempt);
             return;
         }

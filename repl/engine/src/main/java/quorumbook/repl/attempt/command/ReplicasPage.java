@@ -42,7 +42,7 @@ final class ReplicasPage {
             return Page.of(Span.warning(
                     "/cluster does not show Kafka's internal topics. kafka-topics --describe shows their partitions."));
         }
-        session.replicas().forgetReadings();
+        session.replicas().invalidateCache();
         Predicate<PartitionSight> named =
                 each -> each.topic().equals(name) || each.name().equals(name);
         Optional<ReplicaWatch.PollResult> reading = session.replicas().read(named, BUDGET);
@@ -68,7 +68,7 @@ final class ReplicasPage {
                 continue;
             }
             page.page(of(grid));
-            session.replicas().discards().stream()
+            session.replicas().discardedRecords().stream()
                     .filter(each -> each.partition().equals(partition.name()) && grid.hasDifferences())
                     .forEach(each -> page.line(Span.warning(each.sentence())));
         }

@@ -24,7 +24,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
             return Optional.empty();
         }
 
-        /** Whether these scripts are the lesson's lines that {@code /try} runs; see {@link AttemptSession#isTrying}. */
+        /** Whether these scripts are the lesson's lines that {@code /try} runs; see {@link AttemptSession#isRunningTryCommand}. */
         default boolean triesProgram() {
             return false;
         }

@@ -17,24 +17,24 @@ final class ScratchFacts {
     static void noteUses(AttemptSession session, String java) {
         Set<String> used =
                 new JavaWords(java).names().filter(name -> name.matches(NAME)).collect(Collectors.toSet());
-        session.typed().all().forEach(line -> {
-            line.facts(Fact.Named.class)
+        session.typedLines().all().forEach(line -> {
+            line.facts(Fact.NamedValue.class)
                     .forEach(named -> used.remove(named.value().name()));
-            line.facts(Fact.Inherited.class)
+            line.facts(Fact.InheritedVariable.class)
                     .forEach(known -> used.remove(known.variable().name()));
         });
         // Read the variables only if needed, because that calls toString on each of them.
         if (!used.isEmpty()) {
             session.interpreters().variables().stream()
                     .filter(variable -> used.contains(variable.name()) && !java.startsWith("var " + variable.name()))
-                    .forEach(variable -> session.typed().note(new Fact.Inherited(variable)));
+                    .forEach(variable -> session.typedLines().addFact(new Fact.InheritedVariable(variable)));
         }
     }
 
     static void noteResults(AttemptSession session, Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Value value && value.name().matches(NAME)) {
-                session.typed().note(new Fact.Named(value));
+                session.typedLines().addFact(new Fact.NamedValue(value));
             }
         }
     }

@@ -76,7 +76,7 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
     }
 
     static List<String> workerNames(AttemptSession session) {
-        return session.attemptNow().stream()
+        return session.attemptIfReady().stream()
                 .flatMap(attempt -> RunningSystem.status(attempt.bench()).stream())
                 .map(RunningSystem.Status::name)
                 .toList();

@@ -44,7 +44,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
     Turn zkFiles(String input) throws InterruptedException {
         session.attempt();
         Pipeline line = parse(input);
-        session.interpreters().tools().zkFiles(line, () -> session.recordInput(line.command()));
+        session.interpreters().tools().runZkFileCommand(line, () -> session.recordInput(line.command()));
         return Turn.DONE;
     }
 
@@ -57,7 +57,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         } else if (isSubmission) {
             throw new IllegalArgumentException(Message.of("{0} is not allowed in a submission.", line.command()));
         }
-        boolean succeeded = session.interpreters().tools().zk(line);
+        boolean succeeded = session.interpreters().tools().runZk(line);
         if (succeeded) {
             HardQuotas.note(command, session.lab().cluster())
                     .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
@@ -84,12 +84,12 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         Optional<List<String>> lines = session.interpreters().tools().input(line);
         session.recordInput(input);
         if (line.inputFile().isPresent()) {
-            session.typed().inlineInput(line.command(), lines.orElseThrow());
+            session.typedLines().inlineInput(line.command(), lines.orElseThrow());
         }
         try {
-            return session.interpreters().tools().kafka(line, lines.map(all -> withValues(all, session.given())));
+            return session.interpreters().tools().runKafka(line, lines.map(all -> withValues(all, session.given())));
         } finally {
-            session.typed().appendToolInput(session.interpreters().tools().typedToTool());
+            session.typedLines().appendToolInput(session.interpreters().tools().takeTypedInput());
         }
     }
 

@@ -42,7 +42,7 @@ final class WorkerOutput {
 
     /** The worker's output. Empty if neither {@code /system} nor the last check has a worker with that name. */
     static Optional<List<String>> lines(AttemptSession session, String name) {
-        return session.attemptNow()
+        return session.attemptIfReady()
                 .flatMap(attempt -> attempt.bench().findBackground(RunningSystem.class))
                 .flatMap(system -> system.log(name))
                 .map(log -> log.output().stream()

@@ -51,7 +51,7 @@ public enum Disagreement {
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
-        return PromptVerdict.in(submission).flatMap(claim -> {
+        return PromptVerdict.readFrom(submission).flatMap(claim -> {
             if (claim.isSolved()) {
                 return Optional.of(LOST_PASS).filter(any -> ordinary.contains(Outcome.FAIL));
             }

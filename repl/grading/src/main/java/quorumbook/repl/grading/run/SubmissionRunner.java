@@ -197,7 +197,7 @@ public final class SubmissionRunner implements Runner {
             AttemptSession session, TimedInputs inputs, GradingTask gradingTask, BoundedScreen screen, StageTimer timer)
             throws InterruptedException {
         String submission = gradingTask.text();
-        Attempt attempt = session.attemptNow().orElseThrow();
+        Attempt attempt = session.attemptIfReady().orElseThrow();
         session.interpreters().files().add(fileName, submission);
         long start = System.nanoTime();
         String withHelpers = BareProgram.of(content, gradingTask.exercise(), submission)
@@ -206,8 +206,8 @@ public final class SubmissionRunner implements Runner {
         List<TrialLine> trialLines = new CopyOnWriteArrayList<>();
         boolean returned = runInputs(session, inputs, withHelpers, trialLines);
         timer.endStage(Stage.SUBMISSION);
-        timer.move(session.interpreters().waitedForJava(), Stage.SUBMISSION, Stage.JVM);
-        if (session.interpreters().haveJava()) {
+        timer.move(session.interpreters().javaStartupWaitTime(), Stage.SUBMISSION, Stage.JVM);
+        if (session.interpreters().isJavaOpen()) {
             attempt.runner().expectLateWork();
         }
         attempt.runner().setSearchListener(searchListener);

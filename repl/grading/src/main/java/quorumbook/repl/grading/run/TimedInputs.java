@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import quorumbook.labs.Patience;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.page.Conversation.Turn;
 import quorumbook.repl.page.InputRunner;
 
@@ -57,7 +57,7 @@ final class TimedInputs {
                 schedule(limits.totalTime(), () -> endAtTotalTimeout(LimitNotes.totalTime(limits)));
         try {
             int number = 0;
-            for (Typed input : EndMarks.read(submission, runner.inputs(submission))) {
+            for (RecordedInput input : EndMarks.read(submission, runner.inputs(submission))) {
                 if (!begin(++number)) {
                     return;
                 }
@@ -75,10 +75,10 @@ final class TimedInputs {
         }
     }
 
-    private Turn runInput(int number, Typed typed, Duration limit) {
+    private Turn runInput(int number, RecordedInput typed, Duration limit) {
         String input = typed.text();
         Optional<Duration> asTyped = typed.facts(Fact.Stopped.class)
-                .map(stop -> Collections.min(List.of(stop.after(), limit)))
+                .map(stop -> Collections.min(List.of(stop.runTime(), limit)))
                 .findFirst();
         ScheduledFuture<?> timeout = asTyped.isPresent()
                 ? schedule(asTyped.get(), () -> stopAsTyped(number, asTyped.get(), 1))

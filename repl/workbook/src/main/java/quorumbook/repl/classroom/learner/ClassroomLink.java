@@ -198,7 +198,7 @@ public final class ClassroomLink implements AutoCloseable {
         String unchecked = PromptVerdict.removedFrom(text);
         // Up to 1.9.0, the digest included Quorumbook's generated comment lines, so try such variants too.
         List<String> forms = List.of(
-                Submission.withoutNotes(text),
+                Submission.withoutGeneratedComments(text),
                 text,
                 unchecked,
                 unchecked + new PromptVerdict(false, List.of(), List.of()).line());

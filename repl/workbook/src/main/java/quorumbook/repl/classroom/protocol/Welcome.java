@@ -31,6 +31,6 @@ public record Welcome(
 
     /** The SHA-256 of a submission without the comment lines that Quorumbook adds to it, so that those lines do not affect the digest. */
     public static String digest(String submission) {
-        return Sha256.of(Submission.withoutNotes(submission));
+        return Sha256.of(Submission.withoutGeneratedComments(submission));
     }
 }

@@ -78,7 +78,7 @@ public final class ExampleRecorder implements AutoCloseable {
                 session.awaitReady();
                 return record(data, session, screen);
             } finally {
-                session.attemptNow().ifPresent(attempt -> attempt.clear());
+                session.attemptIfReady().ifPresent(attempt -> attempt.clear());
             }
         }
     }

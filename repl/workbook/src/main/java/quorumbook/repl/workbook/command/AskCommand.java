@@ -39,7 +39,7 @@ final class AskCommand implements CommandHandler<Workbook> {
                     Message.of("Type {0} to raise your hand, or /ask {1} to lower it.", Command.ASK.usage(), CANCEL));
         }
         List<String> lines = share
-                ? workbook.lesson().session().typed().all().stream()
+                ? workbook.lesson().session().typedLines().all().stream()
                         .flatMap(typed -> typed.text().lines())
                         .toList()
                 : List.of();

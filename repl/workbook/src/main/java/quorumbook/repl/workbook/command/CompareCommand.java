@@ -14,8 +14,8 @@ import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -117,7 +117,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
     }
 
     /** The learner's own inputs. Omits failed inputs and the first run of each lesson example, except for needed declarations. */
-    private static List<String> ownWork(Lesson lesson, List<Typed> inputs) {
+    private static List<String> ownWork(Lesson lesson, List<RecordedInput> inputs) {
         List<String> examples = lesson.blocks().stream()
                 .flatMap(block -> block instanceof Block.Run run ? Stream.of(run.source()) : Stream.empty())
                 .flatMap(source -> InputReader.FOR_VALID_JAVA.split(source).stream())
@@ -125,7 +125,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .collect(Collectors.toCollection(ArrayList::new));
         List<ParsedInput> own = new ArrayList<>();
         List<ParsedInput> ofExamples = new ArrayList<>();
-        for (Typed input : inputs) {
+        for (RecordedInput input : inputs) {
             boolean isExample = examples.remove(withoutPunctuation(input.text()));
             if (!input.has(Fact.Failed.class)) {
                 (isExample ? ofExamples : own).add(ParsedInput.of(input.text()));

@@ -27,7 +27,7 @@ final class DataFilePaths {
     private static Stream<String> files(AttemptSession session, String server) {
         try {
             return session
-                    .attemptNow()
+                    .attemptIfReady()
                     .map(attempt ->
                             attempt.cluster().dataFiles(NodeId.parse(server).orElseThrow(), ""))
                     .stream()

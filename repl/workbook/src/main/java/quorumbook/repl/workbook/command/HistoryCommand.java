@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -16,7 +16,7 @@ final class HistoryCommand implements CommandHandler<AttemptSession> {
 
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
-        List<Typed> typed = session.typed().all();
+        List<RecordedInput> typed = session.typedLines().all();
         if (typed.isEmpty()) {
             return Reply.done(Page.of(Span.faint("Nothing typed in this attempt yet.")));
         }

@@ -49,7 +49,7 @@ final class NavigationCommands {
 
     static Reply reset(Workbook workbook) throws InterruptedException {
         if (workbook.playground().isPresent()) {
-            Optional<Cluster> before = workbook.session().attemptNow().map(Attempt::cluster);
+            Optional<Cluster> before = workbook.session().attemptIfReady().map(Attempt::cluster);
             workbook.playground().orElseThrow().reset();
             Cluster cluster = workbook.session().attempt().cluster();
             // Show the addresses again, because new servers have new ports.

@@ -58,10 +58,10 @@ final class PromptCompleter {
         if (language == Language.ZK_SERVER) {
             return zkServer(before, wordStart);
         }
-        List<Suggestion> java = new ArrayList<>(vocabulary().java(input, cursor));
+        List<Suggestion> java = new ArrayList<>(vocabulary().completeJava(input, cursor));
         if (before.strip().length() <= 6
                 && wordStart == before.length() - before.stripLeading().length()) {
-            vocabulary().tools().stream()
+            vocabulary().kafkaToolNames().stream()
                     .filter(tool -> tool.startsWith(before.strip()))
                     .forEach(tool -> java.add(Suggestion.of(wordStart, tool)));
         }
@@ -149,9 +149,9 @@ final class PromptCompleter {
         List<String> typed = new CommandArguments(before.substring(0, wordStart)).all();
         String prefix = before.substring(wordStart);
         if (typed.isEmpty()) {
-            return beginningWith(vocabulary().tools().stream(), prefix, wordStart);
+            return beginningWith(vocabulary().kafkaToolNames().stream(), prefix, wordStart);
         }
-        List<String> options = vocabulary().toolOptions(typed.get(0));
+        List<String> options = vocabulary().kafkaToolOptions(typed.get(0));
         if (prefix.startsWith("-")) {
             return beginningWith(options.stream(), prefix, wordStart);
         }

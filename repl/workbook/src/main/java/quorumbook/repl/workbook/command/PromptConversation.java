@@ -183,7 +183,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
         // Do not advance past an example that failed because the servers were not ready, so it is offered again.
-        boolean wasReady = session.hasLab() ? session.attemptNow().isPresent() : session.isStarted();
+        boolean wasReady = session.hasLab() ? session.attemptIfReady().isPresent() : session.isStarted();
         if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {
             lesson.reading().entered(text.strip());
         }

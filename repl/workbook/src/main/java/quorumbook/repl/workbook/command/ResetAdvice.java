@@ -37,7 +37,7 @@ final class ResetAdvice {
     }
 
     void show(AttemptSession session) {
-        Optional<Attempt> attempt = session.attemptNow();
+        Optional<Attempt> attempt = session.attemptIfReady();
         // Ignore the playground, so that visiting it does not count as a new attempt and repeat the advice.
         if (attempt.isEmpty() || !session.hasExercise()) {
             return;

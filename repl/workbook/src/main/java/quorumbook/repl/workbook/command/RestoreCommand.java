@@ -7,7 +7,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -46,12 +46,12 @@ final class RestoreCommand implements CommandHandler<Workbook> {
     /** Supplies each input as a separate script, so that the remaining inputs still run when the learner stops an input. */
     private static final class Replay implements Reply.Scripts {
         private final Workbook workbook;
-        private final List<Typed> inputs;
+        private final List<RecordedInput> inputs;
         private final boolean isQuiet;
         private int done;
         private int failed;
 
-        Replay(Workbook workbook, List<Typed> inputs, boolean isQuiet) {
+        Replay(Workbook workbook, List<RecordedInput> inputs, boolean isQuiet) {
             this.workbook = workbook;
             this.inputs = inputs;
             this.isQuiet = isQuiet;
@@ -81,7 +81,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         public Optional<Duration> stopAfter() {
             return inputs.get(done)
                     .facts(Fact.Stopped.class)
-                    .map(Fact.Stopped::after)
+                    .map(Fact.Stopped::runTime)
                     .findFirst();
         }
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.InputReader;
@@ -82,8 +82,9 @@ final class ScratchFiles {
     private void removeWhatRan(Workbook workbook, Path file, Set<String> succeeded)
             throws IOException, InterruptedException {
         List<String> definitions = workbook.definitions();
-        List<String> accepted =
-                workbook.session().typed().all().stream().map(Typed::text).toList();
+        List<String> accepted = workbook.session().typedLines().all().stream()
+                .map(RecordedInput::text)
+                .toList();
         known.put(file, definitions);
         Predicate<String> isDefinition =
                 java -> definitions.stream().anyMatch(each -> LessonDefinitions.isWrittenIn(java, each));

@@ -22,7 +22,7 @@ final class StatusLine {
         if (jobs > 0) {
             servers.add(Span.strong(jobs == 1 ? Texts.of("1 job") : Texts.of("{0} jobs", jobs)));
         }
-        Optional<String> preparing = session.preparing();
+        Optional<String> preparing = session.preparationPhase();
         preparing.ifPresent(phase -> servers.add(Span.warning(phase)));
         if (session.hasLab() && preparing.isEmpty()) {
             session.observation().ifPresent(seen -> seen.servers().forEach(server -> servers.add(span(server))));

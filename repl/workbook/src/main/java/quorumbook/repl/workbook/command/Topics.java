@@ -16,7 +16,7 @@ final class Topics {
 
     /** The sorted names; empty if the brokers do not respond within 0.4 s. */
     static List<String> of(AttemptSession session) {
-        return session.attemptNow()
+        return session.attemptIfReady()
                 .filter(attempt -> !attempt.cluster().bootstrapServers().isEmpty())
                 .map(Topics::of)
                 .orElse(List.of());

@@ -43,7 +43,7 @@ final class TryCommand implements CommandHandler<Workbook> {
         if (!errors.isEmpty()) {
             return Reply.failed(errors);
         }
-        Start start = new Start(session.attempt(), session.typed().all().size());
+        Start start = new Start(session.attempt(), session.typedLines().all().size());
         List<NodeId> faulty = TryRun.serversNotRunning(start.attempt());
         // Servers may be down because the last /try was interrupted. If nothing was typed since, do not refuse.
         if (!faulty.isEmpty() && !lastStart.equals(Optional.of(start))) {

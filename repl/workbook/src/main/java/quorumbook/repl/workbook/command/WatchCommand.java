@@ -123,7 +123,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             String sources = new InputReader(workbook.session().interpreters()::isUnfinished)
                     .split(latest)
                     .get(0);
-            Evaluation evaluation = workbook.session().interpreters().define(sources);
+            Evaluation evaluation = workbook.session().interpreters().evaluateSilently(sources);
             if (evaluation.hadNoEffect()) {
                 workbook.screen()
                         .show(Page.builder()

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.TypedLines;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.RequiredConstants;
@@ -42,26 +42,26 @@ public final class HandInLines {
 
     /** The inputs that repeat the attempt on other servers, with the same given values (its randomly drawn names and numbers). */
     public static List<String> of(TypedLines typed) {
-        return lines(typed).stream().map(Typed::text).toList();
+        return lines(typed).stream().map(RecordedInput::text).toList();
     }
 
-    private static List<Typed> lines(TypedLines typed) {
+    private static List<RecordedInput> lines(TypedLines typed) {
         return lines(typed.all(), new ServerNames(typed.addresses()));
     }
 
-    static List<Typed> lines(List<Typed> typed, ServerNames servers) {
+    static List<RecordedInput> lines(List<RecordedInput> typed, ServerNames servers) {
         return Waits.insertInto(ScratchVariables.declared(typed)).stream()
                 .map(servers::rewrite)
                 .map(HandInLines::withStop)
                 .toList();
     }
 
-    private static Typed withStop(Typed line) {
+    private static RecordedInput withStop(RecordedInput line) {
         return line.facts(Fact.Stopped.class)
-                .map(stop -> Collections.min(List.of(stop.after(), LATEST_STOP)))
+                .map(stop -> Collections.min(List.of(stop.runTime(), LATEST_STOP)))
                 .map(time -> Language.of(line.text()) == Language.JAVA
-                        ? new Typed(EndMarks.stoppedJava(line.text(), time), new Fact.Stopped(time))
-                        : new Typed(
+                        ? new RecordedInput(EndMarks.markAsStopped(line.text(), time), new Fact.Stopped(time))
+                        : new RecordedInput(
                                 line.text(), new Fact.Stopped(Collections.max(List.of(time, EARLIEST_STOP_OF_A_TOOL)))))
                 .findFirst()
                 .orElse(line);
@@ -69,7 +69,9 @@ public final class HandInLines {
 
     /** Applies {@link ServerNames} to a definition that the attempt uses, but that is not among its lines. */
     public static String withServerNames(String java, TypedLines typed) {
-        return new ServerNames(typed.addresses()).rewrite(new Typed(java)).text();
+        return new ServerNames(typed.addresses())
+                .rewrite(new RecordedInput(java))
+                .text();
     }
 
     /**
@@ -81,8 +83,9 @@ public final class HandInLines {
         if (typed.all().stream().noneMatch(line -> line.has(Fact.Failed.class) || line.has(Fact.Stopped.class))) {
             return text;
         }
-        List<Typed> lines = lines(typed);
-        List<String> written = withGivenNames(lines.stream().map(Typed::text).toList(), given);
+        List<RecordedInput> lines = lines(typed);
+        List<String> written =
+                withGivenNames(lines.stream().map(RecordedInput::text).toList(), given);
         return EndMarks.addTo(
                 text,
                 IntStream.range(0, lines.size())

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Variable;
 import quorumbook.repl.input.JavaWords;
@@ -15,26 +15,27 @@ import quorumbook.repl.input.Language;
 final class ScratchVariables {
     private ScratchVariables() {}
 
-    static List<Typed> declared(List<Typed> lines) {
+    static List<RecordedInput> declared(List<RecordedInput> lines) {
         Set<String> used = lines.stream()
-                .map(Typed::text)
+                .map(RecordedInput::text)
                 .filter(text -> text.contains("$") && Language.of(text) == Language.JAVA)
                 .flatMap(java -> new JavaWords(java).names())
                 .collect(Collectors.toSet());
-        List<Typed> declared = new ArrayList<>();
-        for (Typed line : lines) {
-            line.facts(Fact.Inherited.class).forEach(each -> declared.add(new Typed(declaration(each.variable()))));
+        List<RecordedInput> declared = new ArrayList<>();
+        for (RecordedInput line : lines) {
+            line.facts(Fact.InheritedVariable.class)
+                    .forEach(each -> declared.add(new RecordedInput(declaration(each.variable()))));
             declared.add(line.withText(withDeclarations(line, used)));
         }
         return declared;
     }
 
     /** The line's text, with {@code var $5 = } before each expression whose result is used. A line may have the same expression twice. */
-    private static String withDeclarations(Typed line, Set<String> used) {
+    private static String withDeclarations(RecordedInput line, Set<String> used) {
         StringBuilder java = new StringBuilder(line.text());
         int from = 0;
         for (Result.Value value :
-                line.facts(Fact.Named.class).map(Fact.Named::value).toList()) {
+                line.facts(Fact.NamedValue.class).map(Fact.NamedValue::value).toList()) {
             String expression = value.source().replaceFirst(";$", "");
             int start = java.indexOf(expression, from);
             if (start >= 0) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.RequiredConstants;
 
@@ -27,7 +27,7 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
     private static final Pattern KAFKA_ADDRESSES =
             Pattern.compile("(?:\\s--?b[a-z-]*|\\s-C|bootstrap\\.(?:servers|controllers))[\\s=]+\\S+");
 
-    Typed rewrite(Typed line) {
+    RecordedInput rewrite(RecordedInput line) {
         String text = line.text();
         return line.withText(
                 switch (Language.of(text)) {
@@ -59,7 +59,7 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
         return Stream.of(address.host(), "127.0.0.1", "localhost", "0.0.0.0").map(host -> host + ":" + address.port());
     }
 
-    private String inJava(Typed line) {
+    private String inJava(RecordedInput line) {
         Map<String, String> texts = new HashMap<>();
         Map<String, String> numbers = new HashMap<>();
         Map.of(NodeId.Kind.ZK, "connectString()", NodeId.Kind.KAFKA, "bootstrapServers()")

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
 
@@ -27,7 +27,7 @@ final class Waits {
         MAY_WRITE
     }
 
-    private static Kind kind(Typed line) {
+    private static Kind kind(RecordedInput line) {
         if (Language.of(line.text()) != Language.COMMAND) {
             return Kind.MAY_WRITE;
         }
@@ -42,46 +42,46 @@ final class Waits {
     }
 
     /** The lines, with an {@code /await} wherever the learner waited, and with commands for the servers that a check restored. */
-    static List<Typed> insertInto(List<Typed> typed) {
-        List<Typed> lines = new ArrayList<>();
-        for (Typed line : typed) {
+    static List<RecordedInput> insertInto(List<RecordedInput> typed) {
+        List<RecordedInput> lines = new ArrayList<>();
+        for (RecordedInput line : typed) {
             line.facts(Fact.AfterRepair.class).map(Waits::repair).forEach(lines::add);
             if (line.has(Fact.AfterRepair.class)) {
-                lines.add(new Typed(WAIT));
+                lines.add(new RecordedInput(WAIT));
             }
             line.facts(Fact.AfterExpiry.class)
                     .map(expiry -> FOR_DELETION + expiry.path())
                     .filter(wait -> !wait.equals(line.text()) && !endsWith(lines, wait))
-                    .forEachOrdered(wait -> lines.add(new Typed(wait)));
+                    .forEachOrdered(wait -> lines.add(new RecordedInput(wait)));
             lines.add(line);
         }
         return withSettleWaits(lines);
     }
 
     /** Whether the last line is already this wait command, as it is in an attempt that was restored from a file. */
-    private static boolean endsWith(List<Typed> lines, String wait) {
+    private static boolean endsWith(List<RecordedInput> lines, String wait) {
         return !lines.isEmpty() && lines.get(lines.size() - 1).text().equals(wait);
     }
 
-    private static Typed repair(Fact.AfterRepair repair) {
+    private static RecordedInput repair(Fact.AfterRepair repair) {
         Command command = switch (repair.from()) {
             case PAUSED -> Command.RESUME;
             case ISOLATED -> Command.REJOIN;
             default -> Command.START;
         };
-        return new Typed("/" + command.word() + " " + repair.server());
+        return new RecordedInput("/" + command.word() + " " + repair.server());
     }
 
     /** Adds a wait wherever the learner continued after the servers had settled, and at the end. */
-    private static List<Typed> withSettleWaits(List<Typed> typed) {
+    private static List<RecordedInput> withSettleWaits(List<RecordedInput> typed) {
         if (typed.stream().noneMatch(each -> kind(each) == Kind.CONTROLS_SERVERS)) {
             return typed;
         }
-        List<Typed> inputs = new ArrayList<>();
+        List<RecordedInput> inputs = new ArrayList<>();
         boolean mayBeUnsettled = false;
-        for (Typed each : typed) {
-            if (mayBeUnsettled && each.has(Fact.AfterRest.class)) {
-                inputs.add(new Typed(WAIT));
+        for (RecordedInput each : typed) {
+            if (mayBeUnsettled && each.has(Fact.AfterSettling.class)) {
+                inputs.add(new RecordedInput(WAIT));
                 mayBeUnsettled = false;
             }
             inputs.add(each);
@@ -92,7 +92,7 @@ final class Waits {
             };
         }
         if (mayBeUnsettled) {
-            inputs.add(new Typed(WAIT));
+            inputs.add(new RecordedInput(WAIT));
         }
         return inputs;
     }

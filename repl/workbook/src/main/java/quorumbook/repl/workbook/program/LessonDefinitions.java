@@ -78,8 +78,8 @@ public final class LessonDefinitions {
         if (needRestoring(lesson)) {
             List<String> known = interpreters.definitions();
 
-            own.stream().filter(each -> !known.contains(each)).forEach(interpreters::define);
-            interpreters.prefer(own);
+            own.stream().filter(each -> !known.contains(each)).forEach(interpreters::evaluateSilently);
+            interpreters.preferDefinitions(own);
         }
         inSession = own;
         restored = Optional.of(lesson);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.engine.program.TrialLines;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
@@ -277,8 +277,8 @@ public final class ProgramEdits {
     }
 
     private boolean wasTyped(ParsedInput variable) {
-        return session.typed().all().stream()
-                .map(Typed::text)
+        return session.typedLines().all().stream()
+                .map(RecordedInput::text)
                 .anyMatch(typed -> LessonDefinitions.isWrittenIn(typed, variable.text()) && !examples.contain(typed));
     }
 

@@ -154,7 +154,7 @@ final class ProgramLoader {
         List<Evaluation> failed = new ArrayList<>();
         for (String each : SealedOrder.parentsFirst(ParsedInput.texts(declarations))) {
             if (members.contains(each) || !parse(each).isDeclaration() || !isAmong(present, parse(each))) {
-                Optional.of(java.define(each))
+                Optional.of(java.evaluateSilently(each))
                         .filter(evaluation -> !evaluation.succeeded())
                         .ifPresent(failed::add);
             }
@@ -199,7 +199,7 @@ final class ProgramLoader {
         List<ParsedInput> present = inSession();
         version.helpers().stream()
                 .filter(each -> members.contains(each.text()) || !present.contains(each))
-                .forEach(each -> java.define(each.text()));
+                .forEach(each -> java.evaluateSilently(each.text()));
         return members;
     }
 

@@ -87,7 +87,7 @@ public record ProgramSubmission(
         if (isAction && layout.isLeftOut(placed)) {
             return asLeftOut(input.text());
         }
-        boolean hasRun = session.typed().all().stream()
+        boolean hasRun = session.typedLines().all().stream()
                 .anyMatch(typed ->
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
         return hasRun && isAction

@@ -77,7 +77,7 @@ final class AttemptMonitor {
 
     /** Whether this is still the session's current attempt. */
     boolean isCurrent() {
-        return session.attemptNow().equals(Optional.of(attempt));
+        return session.attemptIfReady().equals(Optional.of(attempt));
     }
 
     /** Records the server states, workers and events that the workbook has already collected for its status line and for checks. */

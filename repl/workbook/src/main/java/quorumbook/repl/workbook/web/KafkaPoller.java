@@ -39,7 +39,7 @@ final class KafkaPoller {
     void pollPartitions(SessionReplicas replicas) {
         Instant requestedAt = Instant.now();
         replicas.read(any -> true, READING_BUDGET).ifPresent(poll -> recording.replicasRead(poll, requestedAt));
-        List<Discard> discards = replicas.discards();
+        List<Discard> discards = replicas.discardedRecords();
         discards.stream()
                 .filter(each -> !reportedDiscards.contains(each))
                 .forEach(each -> recording.note(each.at(), Caption.Kind.FAULT, each.sentence()));

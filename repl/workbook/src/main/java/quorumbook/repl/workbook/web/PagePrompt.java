@@ -61,9 +61,9 @@ final class PagePrompt {
         lock.lock();
         try {
             AttemptSession session = workbook.session();
-            int savedBefore = session.typed().all().size();
+            int savedBefore = session.typedLines().all().size();
             Turn result = runAsEntry(text, run);
-            boolean wasSaved = session.typed().all().size() != savedBefore;
+            boolean wasSaved = session.typedLines().all().size() != savedBefore;
             if (result == Turn.FAILED && isWorthCorrecting(text, wasSaved)) {
                 state = Transcript.State.REFUSED;
             }

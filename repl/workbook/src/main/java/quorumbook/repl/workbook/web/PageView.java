@@ -134,8 +134,8 @@ public record PageView(
         if (!session.isStarted()) {
             return "Your unfinished attempt at another lesson has the servers. Return to it, or run something here.";
         }
-        return session.preparing()
-                .or(() -> session.attemptNow().map(ready -> Texts.of("ready")))
+        return session.preparationPhase()
+                .or(() -> session.attemptIfReady().map(ready -> Texts.of("ready")))
                 .map(phase -> Texts.of("Preparing the servers: {0} …", phase))
                 .orElse("The servers could not be started. The prompt says why.");
     }

@@ -51,7 +51,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     /** Starts polling. Call it on the prompt's thread, the only thread that may read what happened before the page was opened. */
     void start() throws InterruptedException {
         AttemptSession session = workbook.session();
-        Optional<Attempt> attempt = session.attemptNow();
+        Optional<Attempt> attempt = session.attemptIfReady();
         if (attempt.isPresent()) {
             current = Optional.of(
                     monitor(session, attempt.get(), session.historyForDisplay().events()));
@@ -97,7 +97,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         if (attempt().isEmpty()) {
             Optional<AttemptMonitor> left = current;
             AttemptSession session = workbook.session();
-            current = session.attemptNow()
+            current = session.attemptIfReady()
                     .map(attempt -> ofLesson.filter(kept -> kept.session().equals(session))
                             .orElseGet(() ->
                                     monitor(session, attempt, attempt.history().events())));

@@ -23,7 +23,8 @@ class AsTypedIT extends AtThePrompt {
             PromptConversation typing = new PromptConversation(theirs);
             theirs.navigator().open(LessonId.of("zookeeper/later-election"));
             typing.submit("/start zk1 zk2 zk3");
-            assertThat(Eventually.holds(PATIENCE, theirs.session()::isAtRest)).isTrue();
+            assertThat(Eventually.holds(PATIENCE, theirs.session()::hasClusterSettled))
+                    .isTrue();
             typing.submit("/start zk4");
             typing.submit("/stop zk4");
 

@@ -34,7 +34,7 @@ class CommandScopeTest extends AtThePrompt {
 
         assertThat(screen.text().contains("is not allowed in a submission")).isEqualTo(!inSubmission);
         assertThat(SubmissionCommands.HANDLERS.containsKey(command)).isEqualTo(inSubmission);
-        assertThat(session.typed().all()).hasSize(SAVED.contains(word) ? 1 : 0);
+        assertThat(session.typedLines().all()).hasSize(SAVED.contains(word) ? 1 : 0);
         assertThat(session.infrastructureFailure()).isEmpty();
         assertThat(command.isAllowedInPlayground()).isEqualTo(!NOT_IN_THE_PLAYGROUND.contains(word));
         try (PromptCommands inLesson = new PromptCommands(workbook, new PromptConversation(workbook))) {

@@ -53,7 +53,7 @@ class LinesToTryIT extends AtThePrompt {
         assertThat(workbook.openProgram().orElseThrow().hasOwnCode())
                 .as(screen.text())
                 .isFalse();
-        assertThat(workbook.session().typed().all()).isEmpty();
+        assertThat(workbook.session().typedLines().all()).isEmpty();
 
         tryModelAnswer(lesson);
     }

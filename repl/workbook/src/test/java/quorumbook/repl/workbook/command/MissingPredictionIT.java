@@ -32,7 +32,7 @@ class MissingPredictionIT extends AtThePrompt {
 
         assertThat(attended.text()).contains(WARNING + " after-1.");
         assertThat(workbook.session().attempt().history().all(Event.Done.class)).isEmpty();
-        assertThat(workbook.session().typed().all()).isEmpty();
+        assertThat(workbook.session().typedLines().all()).isEmpty();
     }
 
     @Test

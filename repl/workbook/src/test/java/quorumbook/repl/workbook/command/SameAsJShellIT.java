@@ -28,9 +28,9 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.Interpreters;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.attempt.SessionListener;
-import quorumbook.repl.attempt.Typed;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
@@ -248,7 +248,7 @@ class SameAsJShellIT extends AtThePrompt {
                 session.interpreters().declareProgram(lab, "saved.jsh", saved);
             }
             InputDispatcher grader = InputDispatcher.forSubmission(session);
-            for (Typed input : EndMarks.read(saved, grader.inputs(saved))) {
+            for (RecordedInput input : EndMarks.read(saved, grader.inputs(saved))) {
                 boolean isNewError = grader.submit(input.text()) == Turn.FAILED && !input.has(Fact.Failed.class);
                 assertThat(isNewError)
                         .as("%s fails%n%s%nsaved as%n%s%n%s", input.text(), transcript, saved, output.text())

@@ -61,7 +61,7 @@ class SubmitCommandTest extends AtThePrompt {
         workbook.session()
                 .recordInput("kafka-console-producer --topic "
                         + workbook.session().given().value("topic"));
-        workbook.session().typed().appendToolInput(List.of(ana + ":1", "another:1"));
+        workbook.session().typedLines().appendToolInput(List.of(ana + ":1", "another:1"));
 
         dialogue.submit("/submit " + folder);
 
@@ -160,10 +160,10 @@ class SubmitCommandTest extends AtThePrompt {
     @Test
     void whatWasDefinedInAnAttemptBeforeIsHandedInWithWhatRestsOnIt() throws Exception {
         dialogue.submit("/goto lock");
-        workbook.session().java("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
-        workbook.session().java("int two() { return 2; }");
-        workbook.session().java("Object entrance() { return door; }");
-        workbook.session().java("int four() { return 2 * two(); }");
+        workbook.session().evaluateJava("int two() { return 1; } Object door = new Object(); int sum = two(); two()");
+        workbook.session().evaluateJava("int two() { return 2; }");
+        workbook.session().evaluateJava("Object entrance() { return door; }");
+        workbook.session().evaluateJava("int four() { return 2 * two(); }");
         workbook.session().recordInput("int four() { return 2 * two(); }");
 
         dialogue.submit("/submit " + folder);

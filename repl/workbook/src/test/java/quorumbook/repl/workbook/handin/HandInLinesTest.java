@@ -13,7 +13,7 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.shell.Variable;
 
@@ -26,9 +26,9 @@ class HandInLinesTest {
             NodeId.zk(2), new Endpoint("127.0.0.1", 18922),
             NodeId.kafka(1), new Endpoint("127.0.0.1", 10019)));
 
-    private static List<String> kept(Typed... lines) {
+    private static List<String> kept(RecordedInput... lines) {
         return HandInLines.lines(List.of(lines), SERVERS).stream()
-                .map(Typed::text)
+                .map(RecordedInput::text)
                 .toList();
     }
 
@@ -54,31 +54,31 @@ class HandInLinesTest {
                 "f(255L, 0xFFL, 255)                                | f(zk.getSessionId(), zk.getSessionId(), 255)"
             })
     void whatTheScreenShowedOfTheServersIsWrittenByTheirNames(String typed, String saved) {
-        assertThat(kept(new Typed(typed, new Fact.InSession(255)))).containsExactly(saved);
+        assertThat(kept(new RecordedInput(typed, new Fact.InSession(255)))).containsExactly(saved);
     }
 
     @Test
     void onlyTheScratchVariablesThatAreUsedAreDeclared() {
         assertThat(kept(
-                        new Typed("f(); f()", named("f();", "$4"), named("f()", "$5")),
-                        new Typed(
+                        new RecordedInput("f(); f()", named("f();", "$4"), named("f()", "$5")),
+                        new RecordedInput(
                                 "$5 = g($2)",
-                                new Fact.Inherited(new Variable("long", "$2", "7")),
+                                new Fact.InheritedVariable(new Variable("long", "$2", "7")),
                                 named("$5 = g($2)", "$5"))))
                 .containsExactly("f(); var $5 = f()", "long $2 = 7L;", "$5 = g($2)");
     }
 
     private static Fact named(String source, String name) {
-        return new Fact.Named(new Result.Value(source, name, "int", "1"));
+        return new Fact.NamedValue(new Result.Value(source, name, "int", "1"));
     }
 
     @Test
     void whatNoLineDidComesBeforeTheLineThatFoundItDone() {
         assertThat(kept(
-                        new Typed("zk create /a", new Fact.AfterExpiry("/a")),
-                        new Typed("/await deleted /b"),
-                        new Typed("zk create /b", new Fact.AfterExpiry("/b")),
-                        new Typed("/predict a 1", new Fact.AfterRepair(NodeId.zk(2), Condition.PAUSED))))
+                        new RecordedInput("zk create /a", new Fact.AfterExpiry("/a")),
+                        new RecordedInput("/await deleted /b"),
+                        new RecordedInput("zk create /b", new Fact.AfterExpiry("/b")),
+                        new RecordedInput("/predict a 1", new Fact.AfterRepair(NodeId.zk(2), Condition.PAUSED))))
                 .containsExactly(
                         "/await deleted /a",
                         "zk create /a",
@@ -91,14 +91,15 @@ class HandInLinesTest {
 
     @Test
     void aStoppedLineGetsAtMostHalfAMinuteAndAToolGetsTimeToStart() {
-        List<Typed> lines = HandInLines.lines(
+        List<RecordedInput> lines = HandInLines.lines(
                 List.of(
-                        new Typed("spin()", new Fact.Stopped(Duration.ofMinutes(5))),
-                        new Typed("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(1)))),
+                        new RecordedInput("spin()", new Fact.Stopped(Duration.ofMinutes(5))),
+                        new RecordedInput("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(1)))),
                 SERVERS);
 
         assertThat(lines.get(0).text()).isEqualTo("spin() // Ctrl-C // stopped after 30 s");
-        assertThat(lines.get(1)).isEqualTo(new Typed("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(15))));
+        assertThat(lines.get(1))
+                .isEqualTo(new RecordedInput("kafka-topics --list", new Fact.Stopped(Duration.ofSeconds(15))));
     }
 
     @ParameterizedTest
@@ -155,7 +156,7 @@ class HandInLinesTest {
 
     @Test
     void aTextBlockGetsAddressesAndValuesAsArgumentsAndKeepsItsLines() {
-        List<String> lines = kept(new Typed("f(\"\"\"\n  localhost:10019\\t5%\n  red-77\"\"\")"));
+        List<String> lines = kept(new RecordedInput("f(\"\"\"\n  localhost:10019\\t5%\n  red-77\"\"\")"));
 
         assertThat(HandInLines.withGivenNames(lines, GIVEN))
                 .containsExactly(

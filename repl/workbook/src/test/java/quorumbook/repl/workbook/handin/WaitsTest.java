@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.attempt.Fact;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 
 final class WaitsTest {
     /** @param lines those that begin with a star were typed when the servers had settled */
     private static List<String> handedIn(String... lines) {
         return Waits.insertInto(Stream.of(lines)
                         .map(line -> line.startsWith("*")
-                                ? new Typed(line.substring(1), new Fact.AfterRest())
-                                : new Typed(line))
+                                ? new RecordedInput(line.substring(1), new Fact.AfterSettling())
+                                : new RecordedInput(line))
                         .toList())
                 .stream()
-                .map(Typed::text)
+                .map(RecordedInput::text)
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.attempt.Typed;
+import quorumbook.repl.attempt.RecordedInput;
 
 /** The page's HTTP interface, on one ZooKeeper server. */
 class LivePageIT extends WorkbookWithPage {
@@ -36,8 +36,8 @@ class LivePageIT extends WorkbookWithPage {
         var response = click("attempt=1&verb=kill&server=zk1");
         assertThat(runClick()).isEqualTo("/kill zk1");
         assertThat(response.get().statusCode()).isEqualTo(200);
-        assertThat(workbook.session().typed().all())
-                .extracting(Typed::text)
+        assertThat(workbook.session().typedLines().all())
+                .extracting(RecordedInput::text)
                 .endsWith("/kill zk1")
                 .doesNotContain("/web --no-open");
         awaitPage("zk1 killed", "✕ down");

@@ -123,7 +123,7 @@ class PageRequestsTest extends WorkbookWithPage {
         assertThat(post(route, "tickTime=2000").join().statusCode()).isEqualTo(200);
         assertThat(post(route, "tickTime=1").join().statusCode()).isEqualTo(409);
         assertThat(settings).hasContent("tickTime=2000");
-        assertThat(workbook.session().typed().all()).isEmpty();
+        assertThat(workbook.session().typedLines().all()).isEmpty();
     }
 
     @Test

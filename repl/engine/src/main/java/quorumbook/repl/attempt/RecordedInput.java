@@ -8,12 +8,12 @@ import java.util.stream.Stream;
  *
  * @param text the input without leading and trailing whitespace
  */
-public record Typed(String text, List<Fact> facts) {
-    public Typed {
+public record RecordedInput(String text, List<Fact> facts) {
+    public RecordedInput {
         facts = List.copyOf(facts);
     }
 
-    public Typed(String text, Fact... facts) {
+    public RecordedInput(String text, Fact... facts) {
         this(text, List.of(facts));
     }
 
@@ -25,11 +25,12 @@ public record Typed(String text, List<Fact> facts) {
         return facts.stream().anyMatch(kind::isInstance);
     }
 
-    public Typed with(Fact fact) {
-        return new Typed(text, Stream.concat(facts.stream(), Stream.of(fact)).toList());
+    public RecordedInput with(Fact fact) {
+        return new RecordedInput(
+                text, Stream.concat(facts.stream(), Stream.of(fact)).toList());
     }
 
-    public Typed withText(String other) {
-        return new Typed(other, facts);
+    public RecordedInput withText(String other) {
+        return new RecordedInput(other, facts);
     }
 }
