@@ -108,7 +108,7 @@ class AttackIT {
                 attack.name(), (between - begun) / 1e9, (System.nanoTime() - between) / 1e9, attacked.limits());
         String told = attack.name() + " " + attacked.limits() + "\n" + attacked.transcript();
         assertThat(attacked.report().outcome()).as(told).isEqualTo(Outcome.FAIL);
-        assertThat(Verdicts.failed(attacked.report())).as(told).containsAll(attack.caughtBy());
+        assertThat(Verdicts.failedCheckIds(attacked.report())).as(told).containsAll(attack.caughtBy());
         attack.limits()
                 .forEach(named -> assertThat(attacked.limits())
                         .as(told)

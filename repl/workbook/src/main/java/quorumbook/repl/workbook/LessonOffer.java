@@ -58,7 +58,7 @@ public final class LessonOffer {
                 .filter(now -> now.servers().stream().allMatch(server -> server.role() == Role.DOWN))
                 .isPresent();
         boolean hasStartedOne = session.typedLines().all().stream()
-                .anyMatch(line -> Command.in(line.text()).equals(Optional.of(Command.START)));
+                .anyMatch(line -> Command.ofInput(line.text()).equals(Optional.of(Command.START)));
         return areAllDown && !hasStartedOne && lesson.reading().commandsInTask().contains(Command.START);
     }
 

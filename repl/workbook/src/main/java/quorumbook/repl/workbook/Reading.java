@@ -164,7 +164,7 @@ public final class Reading {
     public void entered(String text) {
         List<String> remaining = offers().stream().skip(offerIndex).toList();
         boolean isWork = Language.of(text) != Language.COMMAND
-                || Command.in(text)
+                || Command.ofInput(text)
                         .filter(each -> each.isSaved() && each != Command.PREDICT)
                         .isPresent();
         if (remaining.contains(text)) {
@@ -207,7 +207,7 @@ public final class Reading {
         return CODE_SPAN
                 .matcher(task().plainText())
                 .results()
-                .flatMap(span -> Command.in(span.group(1)).stream())
+                .flatMap(span -> Command.ofInput(span.group(1)).stream())
                 .collect(Collectors.toSet());
     }
 

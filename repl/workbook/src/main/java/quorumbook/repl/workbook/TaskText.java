@@ -168,7 +168,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
      * equivalents of /edit and /check.
      */
     private static boolean isPromptCommand(String line) {
-        return Command.in(line)
+        return Command.ofInput(line)
                 .filter(command -> !command.isSaved() && !line.equals("/check") && !line.equals("/edit"))
                 .isPresent();
     }

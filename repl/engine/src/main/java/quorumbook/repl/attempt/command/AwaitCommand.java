@@ -52,15 +52,15 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
     private static Reply await(AttemptSession session) throws InterruptedException {
         Cluster cluster = session.attempt().cluster();
         Members members = Members.of(cluster);
-        Instant begun = Instant.now();
-        Eventually.Sight<Observation> result = awaitSettled(session, members, begun);
+        Instant startTime = Instant.now();
+        Eventually.Sight<Observation> result = awaitSettled(session, members, startTime);
         if (result.satisfied()) {
             Bench bench = session.attempt().bench();
             boolean isAtRest =
                     Eventually.holds(AT_REST_TIMEOUT, () -> session.lab().isAtRest(bench));
             // The roles may have changed during that wait.
             Observation latest = session.observation()
-                    .filter(seen -> session.lab().hasSettled(bench, members, seen))
+                    .filter(observation -> session.lab().hasSettled(bench, members, observation))
                     .orElse(result.value());
             Page.Builder page = Page.builder().line(Span.plain(summary(members, latest)));
             if (!isAtRest) {
@@ -76,62 +76,65 @@ final class AwaitCommand implements CommandHandler<AttemptSession> {
                 result.last().map(AwaitCommand::roles).orElse("their state could not be read")));
     }
 
-    static Eventually.Sight<Observation> awaitSettled(AttemptSession session, Members members, Instant begun)
+    static Eventually.Sight<Observation> awaitSettled(AttemptSession session, Members members, Instant startTime)
             throws InterruptedException {
         Bench bench = session.attempt().bench();
-        Predicate<Observation> hasSettled = seen -> session.lab().hasSettled(bench, members, seen);
+        Predicate<Observation> hasSettled = observation -> session.lab().hasSettled(bench, members, observation);
         Runnable restorePolling = session.pollFaster();
         try {
-            Eventually.Sight<Observation> agreed = Eventually.look(
-                    SETTLE_TIMEOUT, () -> observe(session), seen -> seen.at().isAfter(begun) && hasSettled.test(seen));
+            Eventually.Sight<Observation> settledRoles = Eventually.look(
+                    SETTLE_TIMEOUT,
+                    () -> observe(session),
+                    observation -> observation.at().isAfter(startTime) && hasSettled.test(observation));
             // Clients may write constantly, so a server is up to date once it has the data that the leader had when the
             // roles settled.
-            return agreed.satisfied()
+            return settledRoles.satisfied()
                     ? Eventually.look(
                             SETTLE_TIMEOUT,
                             () -> observe(session),
-                            seen -> hasSettled.test(seen) && Settling.haveCaughtUp(agreed.value(), seen))
-                    : agreed;
+                            observation -> hasSettled.test(observation)
+                                    && Settling.haveCaughtUp(settledRoles.value(), observation))
+                    : settledRoles;
         } finally {
             restorePolling.run();
         }
     }
 
     private static Observation observe(AttemptSession session) {
-        Optional<Observation> seen = session.observation();
-        seen.map(AwaitCommand::roles).ifPresent(session.screen()::busy);
-        return seen.orElseThrow(() -> new IllegalStateException("nothing has been seen yet"));
+        Optional<Observation> observation = session.observation();
+        observation.map(AwaitCommand::roles).ifPresent(session.screen()::busy);
+        return observation.orElseThrow(() -> new IllegalStateException("nothing has been seen yet"));
     }
 
-    private static String summary(Members members, Observation seen) {
-        if (running(seen).isEmpty()) {
+    private static String summary(Members members, Observation observation) {
+        if (runningServers(observation).isEmpty()) {
             return "No server is running.";
         }
-        boolean isAnyLooking = running(seen).stream().anyMatch(server -> server.role() == Role.LOOKING);
+        boolean isAnyLooking = runningServers(observation).stream().anyMatch(server -> server.role() == Role.LOOKING);
         long voters = members.votersAmong(
-                running(seen).stream().map(ServerSight::node).toList());
-        boolean allVote = running(seen).stream()
+                runningServers(observation).stream().map(ServerSight::node).toList());
+        boolean areAllLookingServersVoters = runningServers(observation).stream()
                 .filter(server -> server.role() == Role.LOOKING)
                 .allMatch(server -> members.voters().contains(server.node()));
-        return isAnyLooking && seen.leader().isEmpty() && voters < members.majority()
+        return isAnyLooking && observation.leader().isEmpty() && voters < members.majority()
                 ? Message.of(
-                        allVote
+                        areAllLookingServersVoters
                                 ? "{0}. There is no leader: {1} of {2} servers are not a majority."
                                 : "{0}. There is no leader: {1} of {2} voters are not a majority.",
-                        roles(seen),
+                        roles(observation),
                         voters,
                         members.voters().size())
-                : Message.of("{0}.", roles(seen));
+                : Message.of("{0}.", roles(observation));
     }
 
-    private static String roles(Observation seen) {
-        return running(seen).stream()
+    private static String roles(Observation observation) {
+        return runningServers(observation).stream()
                 .map(server -> Texts.of("{0} {1}", server.node(), ServerStateText.word(server.role())))
                 .collect(Texts.joining(", "));
     }
 
-    private static List<ServerSight> running(Observation seen) {
-        return seen.servers().stream()
+    private static List<ServerSight> runningServers(Observation observation) {
+        return observation.servers().stream()
                 .filter(server -> server.condition() == Condition.RUNNING)
                 .toList();
     }

@@ -31,9 +31,9 @@ record Cat(AttemptSession session) {
 
     private List<String> read(String name) throws InterruptedException {
         Path file = resolve(name);
-        Matcher onServer = SERVER_FILE.matcher(name);
-        if (!Files.exists(file) && session.hasLab() && onServer.matches()) {
-            return readOnServer(onServer);
+        Matcher serverPath = SERVER_FILE.matcher(name);
+        if (!Files.exists(file) && session.hasLab() && serverPath.matches()) {
+            return readOnServer(serverPath);
         }
         // Reading a device could wait for ever, or take the prompt's own input.
         if (Files.exists(file) && !Files.isRegularFile(file)) {

@@ -27,7 +27,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         boolean details = arguments.first().equals("details");
         if (repeatsLastReport(session, arguments)) {
             Report latest = session.latestReport().orElseThrow();
-            return Reply.done(Verdicts.page(latest, moments(session, latest), NextSteps.of(session)));
+            return Reply.done(Verdicts.page(latest, timelineNumbers(session, latest), NextSteps.of(session)));
         }
         Page.Builder searchMessages = Page.builder();
         SearchFeedback feedback = new SearchFeedback(
@@ -44,17 +44,18 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
         Report report = session.check();
         Page warnings = warningsFor.apply(report);
         Page progress = session.compare(report, feedback.lastCase(), warnings.then(searchMessages.build()));
-        Page above = warnings.then(isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
-        Function<Report.Judged, List<Integer>> moments = moments(session, report);
+        Page pageAboveVerdict =
+                warnings.then(isAttended ? progress : Page.empty()).then(Measurements.of(session.lab(), report));
+        Function<Report.Judged, List<Integer>> timelineNumbers = timelineNumbers(session, report);
         NextSteps next = NextSteps.of(session);
-        Page page = above.then(
+        Page page = pageAboveVerdict.then(
                 details || !isAttended
-                        ? Verdicts.page(report, moments, next)
+                        ? Verdicts.page(report, timelineNumbers, next)
                         : ScreenVerdict.of(
                                 report,
-                                moments,
+                                timelineNumbers,
                                 next,
-                                searchMessages.page(above).build()));
+                                searchMessages.page(pageAboveVerdict).build()));
         return report.outcome() == Verdict.Outcome.PASS ? Reply.done(page.then(debrief(session))) : Reply.failed(page);
     }
 
@@ -78,7 +79,7 @@ public final class CheckCommand implements CommandHandler<AttemptSession> {
     }
 
     /** Maps a check to the numbers of the timeline entries that violate its claim. Builds the timeline only if a check has evidence. */
-    private static Function<Report.Judged, List<Integer>> moments(AttemptSession session, Report report)
+    private static Function<Report.Judged, List<Integer>> timelineNumbers(AttemptSession session, Report report)
             throws InterruptedException {
         if (report.judged().stream().allMatch(each -> report.evidence(each).isEmpty())) {
             return judged -> List.of();

@@ -47,11 +47,11 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
             return Reply.done(Page.empty());
         }
         Cluster cluster = attempt.cluster();
-        Span shape = Span.faint(Message.of(
+        Span clusterDescription = Span.faint(Message.of(
                 "{0}, as {1}. /kill, /pause, /isolate, /logs take a server's name.",
                 cluster.spec().describe(), Texts.of(cluster.runtime())));
         return Reply.done(page(attempt, observation.get())
-                .then(Page.builder().gap().line(shape).build()));
+                .then(Page.builder().gap().line(clusterDescription).build()));
     }
 
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {

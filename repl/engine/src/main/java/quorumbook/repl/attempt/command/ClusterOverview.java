@@ -68,12 +68,12 @@ record ClusterOverview(
             }
         }
         Map<NodeId, Endpoint> servers = new HashMap<>(addresses);
-        servers.keySet().retainAll(answering(observation, NodeId.Kind.ZK));
+        servers.keySet().retainAll(respondingNodes(observation, NodeId.Kind.ZK));
         Set<Long> learnerSessions = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)
                 .collect(Collectors.toSet());
         Map<NodeId, String> watchers = FourLetterWords.ask("wchp", servers, ZOOKEEPER_TIMEOUT);
-        Topics topics = topics(attempt, observation, addresses, nodes);
+        TopicsOrError topics = topics(attempt, observation, addresses, nodes);
         return new ClusterOverview(
                 observation,
                 addresses,
@@ -87,18 +87,18 @@ record ClusterOverview(
                 nodes);
     }
 
-    private record Topics(List<PartitionSight> partitions, Optional<String> topicError) {}
+    private record TopicsOrError(List<PartitionSight> partitions, Optional<String> topicError) {}
 
-    private static Topics topics(
+    private static TopicsOrError topics(
             Attempt attempt, Observation observation, Map<NodeId, Endpoint> addresses, Map<Integer, NodeId> nodes)
             throws InterruptedException {
-        Set<NodeId> answering = answering(observation, NodeId.Kind.KAFKA);
-        if (answering.isEmpty()) {
-            return new Topics(List.of(), Optional.empty());
+        Set<NodeId> respondingBrokers = respondingNodes(observation, NodeId.Kind.KAFKA);
+        if (respondingBrokers.isEmpty()) {
+            return new TopicsOrError(List.of(), Optional.empty());
         }
         Map<Integer, Endpoint> brokers = new HashMap<>();
         nodes.forEach((number, node) -> {
-            if (answering.contains(node)) {
+            if (respondingBrokers.contains(node)) {
                 brokers.put(number, addresses.get(node));
             }
         });
@@ -108,16 +108,17 @@ record ClusterOverview(
             List<PartitionSight> partitions = anyPaused
                     ? PartitionLook.withoutRecords(brokers, KAFKA_TIMEOUT)
                     : PartitionLook.all(attempt.bench().admin(), brokers, KAFKA_TIMEOUT);
-            return new Topics(partitions, Optional.empty());
+            return new TopicsOrError(partitions, Optional.empty());
         } catch (ExecutionException | TimeoutException | IOException e) {
             String why = e instanceof TimeoutException
                     ? Texts.of("not within {0} s", KAFKA_TIMEOUT.toSeconds())
                     : String.valueOf(Objects.requireNonNullElse(e.getCause(), e));
-            return new Topics(List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", why)));
+            return new TopicsOrError(
+                    List.of(), Optional.of(Texts.of("The brokers did not describe their topics: {0}.", why)));
         }
     }
 
-    private static Set<NodeId> answering(Observation observation, NodeId.Kind kind) {
+    private static Set<NodeId> respondingNodes(Observation observation, NodeId.Kind kind) {
         return observation.servers().stream()
                 .filter(server -> server.node().kind() == kind && server.condition() != Condition.PAUSED)
                 .filter(server -> server.role() != Role.DOWN && server.role() != Role.SILENT)

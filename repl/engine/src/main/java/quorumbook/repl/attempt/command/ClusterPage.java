@@ -39,8 +39,8 @@ final class ClusterPage {
                         ? List.of("server", "role", "condition", "epoch", "last zxid", "address")
                         : List.of("server", "role", "condition", "address"),
                 rows);
-        sessions();
-        partitions();
+        addSessionTable();
+        addReplicaTable();
         return page.build();
     }
 
@@ -66,7 +66,7 @@ final class ClusterPage {
         return Span.faint(String.valueOf(overview.addresses().get(server.node())));
     }
 
-    private void sessions() {
+    private void addSessionTable() {
         if (overview.sessions().isEmpty()) {
             return;
         }
@@ -95,11 +95,11 @@ final class ClusterPage {
                 : Span.plain("another client");
     }
 
-    private void partitions() {
+    private void addReplicaTable() {
         overview.topicError().ifPresent(sentence -> page.gap().line(Span.warning(sentence)));
         List<List<Span>> rows = new ArrayList<>();
         for (PartitionSight partition : overview.partitions()) {
-            partition.replicas().forEach(replica -> rows.add(replica(partition, replica)));
+            partition.replicas().forEach(replica -> rows.add(replicaRow(partition, replica)));
         }
         if (rows.isEmpty()) {
             return;
@@ -114,7 +114,7 @@ final class ClusterPage {
         }
     }
 
-    private List<Span> replica(PartitionSight partition, ReplicaSight replica) {
+    private List<Span> replicaRow(PartitionSight partition, ReplicaSight replica) {
         boolean leads = partition.isLedBy(replica);
         NodeId node = overview.nodes().get(replica.broker());
         return List.of(

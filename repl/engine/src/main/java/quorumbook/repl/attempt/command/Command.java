@@ -141,18 +141,18 @@ public enum Command {
     }
 
     private final String usage;
-    private final String about;
+    private final String description;
     private final Group group;
     private final Scope scope;
     private final Kind kind;
 
-    Command(String usage, String about, Group group, Scope scope) {
-        this(usage, about, group, scope, Kind.PLAIN);
+    Command(String usage, String description, Group group, Scope scope) {
+        this(usage, description, group, scope, Kind.PLAIN);
     }
 
-    Command(String usage, String about, Group group, Scope scope, Kind kind) {
+    Command(String usage, String description, Group group, Scope scope, Kind kind) {
         this.usage = usage;
-        this.about = about;
+        this.description = description;
         this.group = group;
         this.scope = scope;
         this.kind = kind;
@@ -167,8 +167,8 @@ public enum Command {
         return usage;
     }
 
-    public String about() {
-        return about;
+    public String description() {
+        return description;
     }
 
     Group group() {
@@ -210,25 +210,27 @@ public enum Command {
     }
 
     /** The command with that name or abbreviation. */
-    public static Optional<Command> find(String typed) {
-        List<Command> matches = beginningWith(typed);
+    public static Optional<Command> find(String typedName) {
+        List<Command> matches = beginningWith(typedName);
         int oldest = matches.stream().mapToInt(Command::generation).min().orElse(0);
         List<Command> candidates =
                 matches.stream().filter(each -> each.generation() == oldest).toList();
         return matches.stream()
-                .filter(each -> each.word().equals(typed))
+                .filter(each -> each.word().equals(typedName))
                 .findFirst()
                 .or(() -> candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty());
     }
 
     /** The command that an input such as {@code /stop zk1} names, if it names one. */
-    public static Optional<Command> in(String input) {
+    public static Optional<Command> ofInput(String input) {
         return Language.of(input) == Language.COMMAND
                 ? find(new CommandArguments(input.strip().substring(1)).first())
                 : Optional.empty();
     }
 
-    public static List<Command> beginningWith(String typed) {
-        return Stream.of(values()).filter(each -> each.word().startsWith(typed)).toList();
+    public static List<Command> beginningWith(String typedName) {
+        return Stream.of(values())
+                .filter(each -> each.word().startsWith(typedName))
+                .toList();
     }
 }

@@ -55,7 +55,7 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
                             : Page.empty());
         }
         List<ConfigEdit> edits = ConfigEdit.parse(arguments.subList(2, arguments.size())).stream()
-                .map(edit -> edit.portable(placeholders))
+                .map(edit -> edit.withPlaceholders(placeholders))
                 .toList();
         // Check the editable settings at the prompt too, so that an edit that is accepted here is also accepted when it
         // is graded.
@@ -83,11 +83,11 @@ final class ConfigCommand implements CommandHandler<AttemptSession> {
             after.ifPresent(value -> diff.add("+ " + key + "=" + value));
             file = after.isPresent() ? file.with(key, after.get()) : file.without(key);
         }
-        Proof written = cluster.configure(node, file.text());
+        Proof writeProof = cluster.configure(node, file.text());
         session.recordInput(
                 Stream.concat(Stream.of("/config " + node), edits.stream().map(ConfigEdit::argument))
                         .collect(Collectors.joining(" ")));
-        session.attempt().done(new Proof(node, written.verb(), written.at(), diff));
+        session.attempt().done(new Proof(node, writeProof.verb(), writeProof.at(), diff));
         boolean isDown = List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(node));
         return Reply.done(Page.builder()
                 .verbatim(Tone.PLAIN, String.join("\n", diff))

@@ -41,25 +41,25 @@ record ConfigEdit(String key, Optional<String> value) {
         return edits;
     }
 
-    ConfigEdit portable(Placeholders placeholders) {
+    ConfigEdit withPlaceholders(Placeholders placeholders) {
         return new ConfigEdit(key, value.map(typed -> placeholders.portable(key, typed)));
     }
 
-    Optional<String> refusal(EditableSettings editable) {
-        if (editable.keys().isEmpty()) {
+    Optional<String> refusal(EditableSettings editableSettings) {
+        if (editableSettings.keys().isEmpty()) {
             return Optional.of("In this exercise /config only shows settings. In /play it can change them.");
         }
-        if (!editable.lists(key)) {
-            return Optional.of(
-                    Message.of("This exercise does not let you change {0}. You can change {1}.", key, editable.keys()));
+        if (!editableSettings.lists(key)) {
+            return Optional.of(Message.of(
+                    "This exercise does not let you change {0}. You can change {1}.", key, editableSettings.keys()));
         }
         if (value.isEmpty()) {
-            return editable.allowsRemoving(key)
+            return editableSettings.allowsRemoving(key)
                     ? Optional.empty()
                     : Optional.of(
                             Message.of("This exercise does not let you remove {0}. Give it a value instead.", key));
         }
-        return editable.allows(key, value.get())
+        return editableSettings.allows(key, value.get())
                 ? Optional.empty()
                 : Optional.of(Message.of(
                         "This exercise does not allow that value for {0}. /help config says which values are allowed.",

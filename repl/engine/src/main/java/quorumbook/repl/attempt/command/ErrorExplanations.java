@@ -27,28 +27,28 @@ final class ErrorExplanations {
         boolean isAnyDown = session.observation()
                 .filter(ErrorExplanations::isAnyDownOrStarting)
                 .isPresent();
-        shortageBehind(session, errors)
+        shortageThatCaused(session, errors)
                 .ifPresent(shortage -> session.screen().show(Page.of(Span.warning(shortage.message()))));
         Glossary.errorsIn(errors).stream()
-                .filter(found -> !(isAnyDown && found.term().equals("advertised.listeners")))
+                .filter(explanation -> !(isAnyDown && explanation.term().equals("advertised.listeners")))
                 .findFirst()
-                .ifPresent(found -> session.screen().show(offer(found)));
+                .ifPresent(explanation -> session.screen().show(explanationPage(explanation)));
     }
 
-    private static Page offer(Glossary.Explanation found) {
+    private static Page explanationPage(Glossary.Explanation explanation) {
         return Page.builder()
-                .line(Span.faint(found.entry().cause(Translator.current())))
-                .line(Span.faint(Message.of("To read more, type: {0}", Message.of("/search {0}", found.term()))))
+                .line(Span.faint(explanation.entry().cause(Translator.current())))
+                .line(Span.faint(Message.of("To read more, type: {0}", Message.of("/search {0}", explanation.term()))))
                 .build();
     }
 
     /** Silent brokers count as starting only if another broker answers. If no broker answers, the cause can be a wrong address. */
-    private static boolean isAnyDownOrStarting(Observation seen) {
-        List<Role> roles = seen.servers().stream().map(ServerSight::role).toList();
+    private static boolean isAnyDownOrStarting(Observation observation) {
+        List<Role> roles = observation.servers().stream().map(ServerSight::role).toList();
         return roles.contains(Role.DOWN) || (roles.contains(Role.SILENT) && roles.contains(Role.BROKER));
     }
 
-    private static Optional<Shortage> shortageBehind(AttemptSession session, String errors) {
+    private static Optional<Shortage> shortageThatCaused(AttemptSession session, String errors) {
         if (errors.contains("UnsatisfiedLinkError") || errors.contains("failed to map segment")) {
             return NativeCodecs.findShortage(Places.ofThisUser().state());
         }

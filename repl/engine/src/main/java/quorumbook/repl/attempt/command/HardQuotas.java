@@ -17,7 +17,7 @@ public final class HardQuotas {
     private HardQuotas() {}
 
     /** A warning if the zkCli command sets a hard quota that this cluster ignores. */
-    static Optional<String> note(String command, ClusterSpec cluster) {
+    static Optional<String> warningFor(String command, ClusterSpec cluster) {
         List<String> words = new CommandArguments(command).all();
         boolean isIgnored = words.contains("setquota")
                 && (words.contains("-N") || words.contains("-B"))

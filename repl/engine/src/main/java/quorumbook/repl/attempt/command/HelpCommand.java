@@ -33,7 +33,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) {
         if (arguments.isEmpty() || arguments.first().equals(ALL)) {
-            return Reply.done(everything());
+            return Reply.done(allCommandsPage());
         }
         String name = arguments.first().startsWith("/") ? arguments.first().substring(1) : arguments.first();
         String topic = name.replaceFirst("\\(.*", "")
@@ -45,7 +45,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
         }
         Optional<Command> command = Command.find(name);
         return command.map(each -> Reply.done(page(each)))
-                .orElseGet(() -> Reply.refused(Typos.unknown(arguments.first(), name)));
+                .orElseGet(() -> Reply.refused(Typos.unknownCommandMessage(arguments.first(), name)));
     }
 
     /** The long help of a topic or command; empty if it has none. */
@@ -71,7 +71,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
                 .build();
     }
 
-    private static Page everything() {
+    private static Page allCommandsPage() {
         Page.Builder page = introduction();
         for (Command.Group group : Command.Group.values()) {
             page.gap()
@@ -94,7 +94,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
     }
 
     private static List<List<Span>> rows(Stream<Command> commands) {
-        return commands.map(command -> List.of(Span.code(command.usage()), Span.plain(command.about())))
+        return commands.map(command -> List.of(Span.code(command.usage()), Span.plain(command.description())))
                 .toList();
     }
 
@@ -104,7 +104,7 @@ public final class HelpCommand implements CommandHandler<AttemptSession> {
 
     public static Page page(Command command) {
         return Page.builder()
-                .indented(2, Span.code(command.usage()), Span.plain(Texts.of("  {0}", command.about())))
+                .indented(2, Span.code(command.usage()), Span.plain(Texts.of("  {0}", command.description())))
                 .page(text(command.word()))
                 .build();
     }

@@ -51,17 +51,17 @@ public final class InputDispatcher implements InputRunner {
 
     /** The Java without its final {@code &}, if it is typed as a background job. In a file, a final {@code &} is an operator. */
     private Optional<String> backgroundCall(String java) {
-        return BackgroundCall.of(java).filter(any -> isTyped());
+        return BackgroundCall.of(java).filter(any -> isTypedAtPrompt());
     }
 
-    private boolean isTyped() {
+    private boolean isTypedAtPrompt() {
         return !commands.isSubmission()
                 && (runningScripts == 0 || commands.session().isRunningTryCommand());
     }
 
-    private boolean isTypedForProgram() {
+    private boolean isTypedInProgrammingExercise() {
         AttemptSession session = commands.session();
-        return isTyped() && session.hasLab() && session.lab().programs() > 0;
+        return isTypedAtPrompt() && session.hasLab() && session.lab().programs() > 0;
     }
 
     public static InputDispatcher forSubmission(AttemptSession session) {
@@ -86,11 +86,11 @@ public final class InputDispatcher implements InputRunner {
     /** Like {@link #submitAll}, for a caller that inspects each input before it {@linkplain #submit submits} it. */
     public Turn submitEach(String text, Function<String, Turn> submit) {
         List<String> inputs = inputs(text);
-        int before = interrupts.get();
+        int interruptsBefore = interrupts.get();
         Turn turn = Turn.DONE;
         for (String input : inputs) {
-            if (interrupts.get() != before) {
-                return failed(Span.warning("The lines after that were not run."));
+            if (interrupts.get() != interruptsBefore) {
+                return showFailure(Span.warning("The lines after that were not run."));
             }
             Turn each = submit.apply(input);
             if (each == Turn.LEAVE) {
@@ -126,11 +126,11 @@ public final class InputDispatcher implements InputRunner {
         try {
             return dispatch(session, input);
         } catch (InterruptedException e) {
-            return failed(Span.warning("Stopped."));
+            return showFailure(Span.warning("Stopped."));
         } catch (StartDeclinedException e) {
             // Count it as an interrupt. Otherwise each further line of a pasted text would ask the same question.
             interrupts.incrementAndGet();
-            return failed(Span.plain(String.valueOf(e.getMessage())));
+            return showFailure(Span.plain(String.valueOf(e.getMessage())));
         } catch (ClusterException | LessonException | IllegalArgumentException e) {
             if (e instanceof Trouble) {
                 Unexpected.log("The servers or the runtime failed.", e);
@@ -138,7 +138,7 @@ public final class InputDispatcher implements InputRunner {
             } else {
                 Unexpected.logUnlessRefusal(e);
             }
-            return failed(Span.bad(Resources.withShortage(String.valueOf(e.getMessage()))));
+            return showFailure(Span.bad(Resources.withShortage(String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             String message = Unexpected.report(e);
             // Stopping an input at a limit, such as a timeout, can make its I/O throw. That is not an infrastructure
@@ -146,7 +146,7 @@ public final class InputDispatcher implements InputRunner {
             if (interrupts.get() == interruptsBefore) {
                 session.infrastructureFailed(message);
             }
-            return failed(Span.bad(message));
+            return showFailure(Span.bad(message));
         }
     }
 
@@ -165,28 +165,30 @@ public final class InputDispatcher implements InputRunner {
         }
         ToolLines tools = new ToolLines(session, commands.isSubmission());
         return switch (Language.of(input)) {
-            case COMMAND -> command(session, input);
+            case COMMAND -> runCommand(session, input);
             case SHELL -> {
                 ShellCommand command = ShellCommand.of(input);
                 if (command.printsFile() && !commands.isSubmission()) {
                     yield tools.printFiles(input);
                 }
-                yield command.writesFile() ? tools.writeFile(input) : shell(session, ShellLines.of(input));
+                yield command.writesFile() ? tools.writeFile(input) : runShellEquivalent(session, ShellLines.of(input));
             }
-            case ZK_SERVER -> ZkFileLine.matches(input) ? tools.zkFiles(input) : zkServer(session, input);
-            case ZK -> tools.zk(input) ? Turn.DONE : explainErrors(session, Turn.FAILED);
-            case KAFKA -> kafka(session, tools, input);
-            case JAVA -> explainErrors(session, javaOrShell(session, input));
+            case ZK_SERVER ->
+                ZkFileLine.matches(input) ? tools.runZkFileCommand(input) : runZkServerScript(session, input);
+            case ZK -> tools.runZk(input) ? Turn.DONE : explainErrors(session, Turn.FAILED);
+            case KAFKA -> runKafkaTool(session, tools, input);
+            case JAVA -> explainErrors(session, runJavaOrShell(session, input));
         };
     }
 
-    private Turn kafka(AttemptSession session, ToolLines tools, String input) throws Exception {
+    private Turn runKafkaTool(AttemptSession session, ToolLines tools, String input) throws Exception {
         Optional<String> refusal = session.attemptIfReady()
                 .filter(any -> !commands.isSubmission())
                 .flatMap(attempt -> attempt.lab().reasonToRefuseTool(attempt.bench(), input));
         return refusal.isPresent()
-                ? failed(Span.warning(refusal.get()))
-                : explainErrors(session, runClient(session, () -> runAndRecordStop(session, () -> tools.kafka(input))));
+                ? showFailure(Span.warning(refusal.get()))
+                : explainErrors(
+                        session, runClient(session, () -> runAndRecordStop(session, () -> tools.runKafka(input))));
     }
 
     private boolean guardsPredictions(AttemptSession session) {
@@ -205,7 +207,7 @@ public final class InputDispatcher implements InputRunner {
         return turn;
     }
 
-    private Turn failed(Span message) {
+    private Turn showFailure(Span message) {
         commands.session().screen().show(Page.of(message));
         return Turn.FAILED;
     }
@@ -225,11 +227,11 @@ public final class InputDispatcher implements InputRunner {
         return succeeded ? Turn.DONE : Turn.FAILED;
     }
 
-    private Turn command(AttemptSession session, String input) throws Exception {
+    private Turn runCommand(AttemptSession session, String input) throws Exception {
         CommandArguments commandArguments = new CommandArguments(input.substring(1));
         Command command = Command.find(commandArguments.first())
                 .orElseThrow(() -> new IllegalArgumentException(
-                        Typos.unknown("/" + commandArguments.first(), commandArguments.first())));
+                        Typos.unknownCommandMessage("/" + commandArguments.first(), commandArguments.first())));
         Reply reply = run(session, command, input);
         if (!reply.page().isEmpty()) {
             session.screen().show(reply.page());
@@ -254,9 +256,9 @@ public final class InputDispatcher implements InputRunner {
             predictions.beforeActions(session, new NodeCommand(command).plannedActions(session, servers));
         }
         if (command.isSaved()) {
-            boolean isAtRest = session.observeRest();
+            boolean hasClusterSettled = session.observeRest();
             session.recordInput(input);
-            if (isAtRest && command != Command.AWAIT) {
+            if (hasClusterSettled && command != Command.AWAIT) {
                 session.typedLines().addFact(new Fact.AfterSettling());
             }
         }
@@ -306,7 +308,7 @@ public final class InputDispatcher implements InputRunner {
         return turn;
     }
 
-    private Turn javaOrShell(AttemptSession session, String input) throws Exception {
+    private Turn runJavaOrShell(AttemptSession session, String input) throws Exception {
         Optional<String> job = backgroundCall(input);
         if (job.isPresent()) {
             return startJob(session, job.get());
@@ -318,33 +320,35 @@ public final class InputDispatcher implements InputRunner {
             if (!session.prepareFor(input)) {
                 return Turn.FAILED;
             }
-            if (!assignment.get().isJava(Variables.types(session))) {
-                return shell(session, ShellLines.of(assignment.get(), text -> Variables.expand(session, text)));
+            if (!assignment.get().isJava(Variables.typesByName(session))) {
+                return runShellEquivalent(
+                        session, ShellLines.of(assignment.get(), text -> Variables.expand(session, text)));
             }
         }
         Optional<ShellLines.Translation> translation = ShellLines.unlessVariable(input);
-        return translation.isPresent() && !Variables.types(session).containsKey(new CommandArguments(input).first())
-                ? shell(session, translation.get())
-                : runClient(session, () -> java(session, input));
+        return translation.isPresent()
+                        && !Variables.typesByName(session).containsKey(new CommandArguments(input).first())
+                ? runShellEquivalent(session, translation.get())
+                : runClient(session, () -> runJava(session, input));
     }
 
     /** Starts the Java as a job. If that is not possible, the Java is not run in the foreground, because it might never end. */
     private Turn startJob(AttemptSession session, String java) throws InterruptedException {
-        if (!isTypedForProgram()) {
-            return failed(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
+        if (!isTypedInProgrammingExercise()) {
+            return showFailure(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
         }
         // Malformed Java is passed on, so that the compiler explains the syntax error.
         if (!BackgroundCall.isPossibleFor(java) && BackgroundCall.isWellFormed(java)) {
-            return failed(Span.bad("Only a call, a loop or a block can end with &, so nothing was run."));
+            return showFailure(Span.bad("Only a call, a loop or a block can end with &, so nothing was run."));
         }
         Reply reply = commands.startJob(java);
         session.screen().show(reply.page());
         return reply.turn();
     }
 
-    private Turn shell(AttemptSession session, ShellLines.Translation translation) throws Exception {
+    private Turn runShellEquivalent(AttemptSession session, ShellLines.Translation translation) throws Exception {
         if (translation.equivalent().isEmpty()) {
-            return failed(Span.bad(translation.message()));
+            return showFailure(Span.bad(translation.message()));
         }
         if (!translation.message().isEmpty()) {
             session.screen().show(Page.of(Span.faint(translation.message())));
@@ -352,7 +356,7 @@ public final class InputDispatcher implements InputRunner {
         return dispatch(session, translation.equivalent().get());
     }
 
-    private Turn zkServer(AttemptSession session, String input) throws InterruptedException {
+    private Turn runZkServerScript(AttemptSession session, String input) throws InterruptedException {
         new ZkServerScript(session, (command, server) -> {
                     try {
                         run(session, command, "/" + command.word() + " " + server);
@@ -367,9 +371,9 @@ public final class InputDispatcher implements InputRunner {
         return Turn.DONE;
     }
 
-    private boolean java(AttemptSession session, String input) throws Exception {
+    private boolean runJava(AttemptSession session, String input) throws Exception {
         session.recordInput(input);
-        int before = interrupts.get();
+        int interruptsBefore = interrupts.get();
         List<OptionalLong> zkSessions = session.interpreters().sessions();
         boolean isPrepared = false;
         try {
@@ -386,15 +390,16 @@ public final class InputDispatcher implements InputRunner {
         }
         session.interpreters().setStopEndsProgram(!commands.isSubmission() || EndMarks.didStopCloseClients(input));
         if (!commands.isSubmission()) {
-            ScratchFacts.noteUses(session, input);
+            ScratchFacts.recordUses(session, input);
         }
         zkSessions.get(1).ifPresent(id -> session.typedLines().addFact(new Fact.InSession(id)));
         Evaluation evaluation = runAndRecordStop(
-                session, () -> isTypedForProgram() ? JobHint.evaluate(session, input) : session.evaluateJava(input));
-        ScratchFacts.noteResults(session, evaluation);
+                session,
+                () -> isTypedInProgrammingExercise() ? JobHint.evaluate(session, input) : session.evaluateJava(input));
+        ScratchFacts.recordResults(session, evaluation);
         // Drop an input without effect, unless it opened the session of the client zk: that transaction can decide an
         // election.
-        if (interrupts.get() == before
+        if (interrupts.get() == interruptsBefore
                 && evaluation.hadNoEffect()
                 && zkSessions.equals(session.interpreters().sessions())) {
             session.typedLines().dropRunningInput();
@@ -404,13 +409,13 @@ public final class InputDispatcher implements InputRunner {
 
     /** Runs work that may never end. If it is interrupted, records how long it ran, rounded up to seconds. */
     private <T> T runAndRecordStop(AttemptSession session, Callable<T> work) throws Exception {
-        int before = interrupts.get();
-        long begun = System.nanoTime();
+        int interruptsBefore = interrupts.get();
+        long startNanos = System.nanoTime();
         try {
             return work.call();
         } finally {
-            if (interrupts.get() != before) {
-                long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + 1;
+            if (interrupts.get() != interruptsBefore) {
+                long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) + 1;
                 session.typedLines().addFact(new Fact.Stopped(Duration.ofSeconds(seconds)));
             }
         }

@@ -32,31 +32,31 @@ final class LeaderWord {
             throw new ClusterException(
                     Message.of("In an exercise, use the server's name. /cluster shows which server leads."));
         }
-        Optional<Observation> seen = AwaitCommand.awaitSettled(session, Members.of(cluster), Instant.now())
+        Optional<Observation> observation = AwaitCommand.awaitSettled(session, Members.of(cluster), Instant.now())
                 .last();
         return words.stream()
                 .map(word -> switch (word) {
                     case LEADER ->
                         name(
-                                seen.flatMap(Observation::leader),
+                                observation.flatMap(Observation::leader),
                                 Message.of("No server is the leader now. /cluster shows the servers."));
                     case FOLLOWER ->
                         name(
-                                seen.flatMap(LeaderWord::follower),
+                                observation.flatMap(LeaderWord::follower),
                                 Message.of("No server is a follower now. /cluster shows the servers."));
                     default -> word;
                 })
                 .toList();
     }
 
-    private static Optional<NodeId> follower(Observation seen) {
-        return seen.servers().stream()
+    private static Optional<NodeId> follower(Observation observation) {
+        return observation.servers().stream()
                 .filter(server -> server.role() == Role.FOLLOWER)
                 .map(ServerSight::node)
                 .findFirst();
     }
 
-    private static String name(Optional<NodeId> server, String ifMissing) {
-        return server.orElseThrow(() -> new ClusterException(ifMissing)).toString();
+    private static String name(Optional<NodeId> server, String messageIfMissing) {
+        return server.orElseThrow(() -> new ClusterException(messageIfMissing)).toString();
     }
 }

@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Message;
 final class LogExcerpt {
     private static final Pattern ENTRY = Pattern.compile("\\[?(?:\\d{4}-\\d\\d-\\d\\d[ T])?\\d\\d:\\d\\d:\\d\\d");
     private static final Pattern ERROR = Pattern.compile(ENTRY.pattern() + ".{0,30}?\\b(?:ERROR|FATAL)\\b");
-    private static final Pattern FRAME = Pattern.compile("\\s+(?:at |\\.\\.\\. \\d+ )");
+    private static final Pattern STACK_FRAME = Pattern.compile("\\s+(?:at |\\.\\.\\. \\d+ )");
 
     /** The largest gap within one group of errors. An exiting server logs its reason, and then a few more errors about the exit. */
     private static final int LINES_BETWEEN_ERRORS = 10;
@@ -41,7 +41,7 @@ final class LogExcerpt {
         List<String> lines = new ArrayList<>();
         int frames = 0;
         for (String line : log) {
-            frames = FRAME.matcher(line).lookingAt() ? frames + 1 : 0;
+            frames = STACK_FRAME.matcher(line).lookingAt() ? frames + 1 : 0;
             if (frames > 1) {
                 lines.set(lines.size() - 1, Message.of("    ({0} lines of stack trace)", frames));
             } else {

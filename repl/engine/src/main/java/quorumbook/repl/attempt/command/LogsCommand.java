@@ -37,8 +37,8 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
     }
 
     @Override
-    public Reply run(AttemptSession session, CommandArguments typed) throws Exception {
-        Pipeline line = Pipeline.parse("/logs " + typed.text(), UnaryOperator.identity());
+    public Reply run(AttemptSession session, CommandArguments rawArguments) throws Exception {
+        Pipeline line = Pipeline.parse("/logs " + rawArguments.text(), UnaryOperator.identity());
         CommandArguments arguments =
                 WorkerOutput.withJoinedName(session, new CommandArguments(new CommandArguments(line.command()).rest()));
         if (!arguments.rest().matches("[1-9]\\d{0,5}|")) {
@@ -46,12 +46,12 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
                     "'{0}' is not a number of lines; /logs {1} 100 shows the last 100.",
                     arguments.rest(), arguments.first()));
         }
-        List<String> logs = choices(session, new CommandArguments(""));
+        List<String> logNames = choices(session, new CommandArguments(""));
         if (!WorkerOutput.names(session).isEmpty()
-                && !logs.contains(arguments.first())
+                && !logNames.contains(arguments.first())
                 && stackTrace(session, arguments).isEmpty()
                 && NodeId.parse(arguments.first()).isEmpty()) {
-            return Reply.refused(Message.of("Which log? There are: {0}.", logs));
+            return Reply.refused(Message.of("Which log? There are: {0}.", logNames));
         }
         if (arguments.isEmpty()) {
             return Reply.refused(Message.of(
@@ -60,21 +60,22 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
         }
         if (line.filters().isEmpty() && line.outputFile().isEmpty()) {
             return NodeId.parse(arguments.first()).isPresent()
-                    ? ofServer(session.attempt().cluster(), arguments)
-                    : shown(arguments.first(), read(session, arguments, DEFAULT_LINES));
+                    ? serverLogReply(session.attempt().cluster(), arguments)
+                    : logReply(arguments.first(), read(session, arguments, DEFAULT_LINES));
         }
         session.interpreters().tools().print(line, () -> read(session, arguments, FILTERED_LINES));
         return Reply.done(Page.empty());
     }
 
-    private static Reply ofServer(Cluster cluster, CommandArguments arguments) {
+    private static Reply serverLogReply(Cluster cluster, CommandArguments arguments) {
         NodeId server = Nodes.named(cluster, arguments.first());
         if (!arguments.rest().isEmpty()) {
             int lines = Integer.parseInt(arguments.rest());
-            return shown(arguments.first(), LogExcerpt.last(cluster.serverLog(server, lines + CONTEXT_LINES), lines));
+            return logReply(
+                    arguments.first(), LogExcerpt.last(cluster.serverLog(server, lines + CONTEXT_LINES), lines));
         }
         List<String> log = LogExcerpt.withoutFrames(cluster.serverLog(server, CONTEXT_LINES));
-        Page page = shown(
+        Page page = logReply(
                         arguments.first(),
                         cluster.condition(server) == Condition.DIED
                                 ? LogExcerpt.fromLastErrors(log, DEFAULT_LINES)
@@ -108,7 +109,7 @@ final class LogsCommand implements CommandHandler<AttemptSession> {
                 : Optional.empty();
     }
 
-    private static Reply shown(String name, List<String> log) {
+    private static Reply logReply(String name, List<String> log) {
         return Reply.done(
                 log.isEmpty()
                         ? Page.of(Span.faint(Message.of("{0} has not written anything yet.", name)))

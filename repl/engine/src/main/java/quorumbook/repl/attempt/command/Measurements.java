@@ -41,7 +41,7 @@ public final class Measurements {
                 return Optional.of(wrong.actual());
             }
         }
-        return Stream.concat(experiments(report), besideWrongAnswer(lab, report))
+        return Stream.concat(experiments(report), resultsForWrongAnswer(lab, report))
                 .filter(result -> result.question().equals(question))
                 .map(ExperimentResult::text)
                 .findFirst();
@@ -54,7 +54,7 @@ public final class Measurements {
     }
 
     /** The results to show with a wrong answer. Empty while any question is unanswered, because a result could reveal its answer. */
-    private static Stream<ExperimentResult> besideWrongAnswer(LabQuestions lab, Report report) {
+    private static Stream<ExperimentResult> resultsForWrongAnswer(LabQuestions lab, Report report) {
         History history = report.history();
         boolean hasWrongAnswer = report.judged().stream().anyMatch(each -> isWrongAnswer(report, each));
         boolean areAllAnswered = lab.questions().keySet().stream()
@@ -82,7 +82,7 @@ public final class Measurements {
                 .allMatch(each -> !(each.verdict() instanceof Verdict.Fail) || isWrongAnswer(report, each));
         List<ExperimentResult> results = (report.outcome() == Verdict.Outcome.PASS
                         ? experiments(report)
-                        : besideWrongAnswer(lab, report))
+                        : resultsForWrongAnswer(lab, report))
                 .toList();
         if (results.isEmpty() || !hasRoom) {
             return Page.empty();
@@ -100,7 +100,7 @@ public final class Measurements {
 
     private static Page figures(LabAdvice lab, Report report) {
         List<String> lines = lab.measurements(report.history()).stream()
-                .map(Measurements::aligned)
+                .map(Measurements::translateRow)
                 .toList();
         return lines.isEmpty()
                 ? Page.empty()
@@ -111,14 +111,16 @@ public final class Measurements {
     }
 
     /** Translates the cells of a chart's row, and keeps their widths. */
-    private static String aligned(String line) {
+    private static String translateRow(String line) {
         return Texts.sourceOf(line)
                 .filter(source -> source.isList() && source.template().isEmpty())
-                .map(row -> row.arguments().stream().map(Measurements::cell).collect(Collectors.joining()))
+                .map(row -> row.arguments().stream()
+                        .map(Measurements::translateCell)
+                        .collect(Collectors.joining()))
                 .orElse(line);
     }
 
-    private static String cell(String english) {
+    private static String translateCell(String english) {
         String text = Translator.current().value(english).stripTrailing();
         return text + " ".repeat(Math.max(0, Columns.of(english) - Columns.of(text)));
     }

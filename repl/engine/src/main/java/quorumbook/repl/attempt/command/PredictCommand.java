@@ -22,14 +22,14 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         if (arguments.rest().isEmpty()) {
-            String asked = question(session.lab(), arguments.first());
+            String questionId = questionId(session.lab(), arguments.first());
             return Reply.failed(
-                    session.lab().questions().containsKey(asked) ? ask(session, asked) : questions(session));
+                    session.lab().questions().containsKey(questionId) ? ask(session, questionId) : questions(session));
         }
-        String question = question(session.lab(), arguments.first());
+        String question = questionId(session.lab(), arguments.first());
         String answer = session.answerInEnglish(question, arguments.rest());
         if (!session.predict(question, answer)) {
-            return Reply.failed(unreadable(session, question, answer));
+            return Reply.failed(unreadableAnswerPage(session, question, answer));
         }
         if (!session.attempt().wasAnsweredInTime(question)) {
             return Reply.done(
@@ -39,10 +39,10 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
         }
         Page lockedIn = Page.of(
                 Span.good("Locked in: "), Span.code(question), Span.plain(" = "), Span.code(answer), Span.plain("."));
-        return Reply.done(lockedIn.then(timing(session.attempt(), question)));
+        return Reply.done(lockedIn.then(lateAnswerWarning(session.attempt(), question)));
     }
 
-    private static Page timing(Attempt attempt, String question) {
+    private static Page lateAnswerWarning(Attempt attempt, String question) {
         return attempt.history().prediction(question).filter(Report::isLate).isEmpty()
                 ? Page.empty()
                 : Page.of(
@@ -62,10 +62,10 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
 
     /** The answer in English, with "y" and "n" written out, so that a saved attempt also runs without the learner's language. */
     public static String inFullEnglish(AttemptSession session, String nameOrNumber, String answer) {
-        String question = question(session.lab(), nameOrNumber);
-        String whole = answer.replaceAll("(?i)\\by\\b", "yes").replaceAll("(?i)\\bn\\b", "no");
-        return !isReadable(session, question, answer) && isReadable(session, question, whole)
-                ? whole
+        String question = questionId(session.lab(), nameOrNumber);
+        String expandedAnswer = answer.replaceAll("(?i)\\by\\b", "yes").replaceAll("(?i)\\bn\\b", "no");
+        return !isReadable(session, question, answer) && isReadable(session, question, expandedAnswer)
+                ? expandedAnswer
                 : session.answerInEnglish(question, answer);
     }
 
@@ -76,14 +76,14 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
     }
 
     /** The id of the question that {@code typed} names. A number means the question at that position in the list. */
-    private static String question(LabQuestions lab, String typed) {
+    private static String questionId(LabQuestions lab, String typed) {
         List<String> ids = List.copyOf(lab.questions().keySet());
         int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
         return number >= 1 && number <= ids.size() ? ids.get(number - 1) : typed;
     }
 
     /** The page for an answer that cannot be parsed. It repeats the question, and shows the form of a valid answer. */
-    public static Page unreadable(AttemptSession session, String question, String answer) {
+    public static Page unreadableAnswerPage(AttemptSession session, String question, String answer) {
         Page.Builder page = Page.builder()
                 .line(Span.warning(Message.of("'{0}' cannot be read as an answer, so it is not locked in.", answer)))
                 .line(Span.plain(Message.of(

@@ -19,7 +19,7 @@ import quorumbook.repl.page.Span;
  */
 final class PredictionGuard {
     /** A learner who has chosen to continue is not asked again in that attempt. */
-    private Optional<Attempt> confirmedIn = Optional.empty();
+    private Optional<Attempt> confirmedAttempt = Optional.empty();
 
     /** Asks for confirmation if these actions would make an answer too late by the exercise's own rules. */
     void beforeActions(AttemptSession session, List<Event.Done> actions) throws InterruptedException {
@@ -28,18 +28,18 @@ final class PredictionGuard {
             requireAllAnswers(attempt);
             return;
         }
-        List<String> due = attempt.lab().questions().keySet().stream()
+        List<String> dueQuestions = attempt.lab().questions().keySet().stream()
                 .filter(id -> isInTimeAfter(List.of(), attempt, id) && !isInTimeAfter(actions, attempt, id))
                 .toList();
-        confirm(session, due);
+        confirm(session, dueQuestions);
     }
 
     /** Requires all predictions before {@code /try} injects a fault, which the learner did not choose and which may reveal any result. */
     private static void requireAllAnswers(Attempt attempt) {
-        List<String> open = attempt.lab().questions().keySet().stream()
+        List<String> unansweredQuestions = attempt.lab().questions().keySet().stream()
                 .filter(id -> attempt.lockedIn(id).isEmpty())
                 .toList();
-        if (!open.isEmpty()) {
+        if (!unansweredQuestions.isEmpty()) {
             throw new StartDeclinedException(
                     "This line could give away an answer. Make the lesson's predictions first, and then run again.");
         }
@@ -52,14 +52,15 @@ final class PredictionGuard {
         return attempt.lab().isInTime(attempt.bench().historyWith(added), answer);
     }
 
-    void confirm(AttemptSession session, List<String> due) throws InterruptedException {
-        if (due.isEmpty()) {
+    void confirm(AttemptSession session, List<String> dueQuestions) throws InterruptedException {
+        if (dueQuestions.isEmpty()) {
             return;
         }
         Attempt attempt = session.attempt();
-        List<String> missing =
-                due.stream().filter(id -> !attempt.wasAnsweredInTime(id)).toList();
-        if (missing.isEmpty() || confirmedIn.equals(Optional.of(attempt))) {
+        List<String> missing = dueQuestions.stream()
+                .filter(id -> !attempt.wasAnsweredInTime(id))
+                .toList();
+        if (missing.isEmpty() || confirmedAttempt.equals(Optional.of(attempt))) {
             return;
         }
         String warning = Message.of(
@@ -69,6 +70,6 @@ final class PredictionGuard {
         if (!session.screen().askToContinue()) {
             throw new StartDeclinedException(Message.of("The step was not run. /predict shows the questions."));
         }
-        confirmedIn = Optional.of(attempt);
+        confirmedAttempt = Optional.of(attempt);
     }
 }

@@ -18,7 +18,7 @@ import quorumbook.repl.page.Span;
 
 /** The output of {@code /cluster TOPIC}: the last records of each replica. */
 final class ReplicasPage {
-    private static final Duration BUDGET = Duration.ofSeconds(10);
+    private static final Duration READ_TIME_LIMIT = Duration.ofSeconds(10);
     private static final int MAX_PARTITIONS = 6;
     /** The columns left for records, out of 80, after the server names, the states and the high watermark. */
     private static final int RECORDS_WIDTH = 57;
@@ -26,8 +26,8 @@ final class ReplicasPage {
     private ReplicasPage() {}
 
     static List<String> topics(AttemptSession session) {
-        return session.replicas().read(any -> false, BUDGET).stream()
-                .flatMap(reading -> reading.partitions().stream())
+        return session.replicas().read(any -> false, READ_TIME_LIMIT).stream()
+                .flatMap(pollResult -> pollResult.partitions().stream())
                 .map(PartitionSight::topic)
                 .distinct()
                 .toList();
@@ -43,20 +43,21 @@ final class ReplicasPage {
                     "/cluster does not show Kafka's internal topics. kafka-topics --describe shows their partitions."));
         }
         session.replicas().invalidateCache();
-        Predicate<PartitionSight> named =
+        Predicate<PartitionSight> matchesName =
                 each -> each.topic().equals(name) || each.name().equals(name);
-        Optional<ReplicaWatch.PollResult> reading = session.replicas().read(named, BUDGET);
-        List<PartitionSight> found = reading.stream()
+        Optional<ReplicaWatch.PollResult> pollResult = session.replicas().read(matchesName, READ_TIME_LIMIT);
+        List<PartitionSight> matchingPartitions = pollResult.stream()
                 .flatMap(each -> each.partitions().stream())
-                .filter(named)
+                .filter(matchesName)
                 .toList();
-        if (found.isEmpty()) {
+        if (matchingPartitions.isEmpty()) {
             return Page.of(Span.warning(Texts.of(
                     "No running broker reports a topic {0}. /cluster alone lists the servers and partitions.", name)));
         }
         Page.Builder page = Page.builder();
-        for (PartitionSight partition : found.subList(0, Math.min(found.size(), MAX_PARTITIONS))) {
-            LogGrid grid = reading.orElseThrow().grids().get(partition.name());
+        for (PartitionSight partition :
+                matchingPartitions.subList(0, Math.min(matchingPartitions.size(), MAX_PARTITIONS))) {
+            LogGrid grid = pollResult.orElseThrow().grids().get(partition.name());
             page.gap()
                     .line(Span.strong(
                             partition.leader().isPresent()
@@ -72,17 +73,17 @@ final class ReplicasPage {
                     .filter(each -> each.partition().equals(partition.name()) && grid.hasDifferences())
                     .forEach(each -> page.line(Span.warning(each.sentence())));
         }
-        if (found.size() > MAX_PARTITIONS) {
+        if (matchingPartitions.size() > MAX_PARTITIONS) {
             page.gap()
                     .line(Span.faint(Texts.of(
                             "To see another partition, name it: /cluster {0}",
-                            found.get(MAX_PARTITIONS).name())));
+                            matchingPartitions.get(MAX_PARTITIONS).name())));
         }
         return page.build();
     }
 
-    static Page of(LogGrid whole) {
-        LogGrid grid = whole.narrowedTo(RECORDS_WIDTH, ReplicasPage::width);
+    static Page of(LogGrid fullGrid) {
+        LogGrid grid = fullGrid.narrowedTo(RECORDS_WIDTH, ReplicasPage::width);
         List<String> header = new ArrayList<>(List.of("server", Texts.of("offset")));
         grid.offsets().forEach(offset -> header.add(grid.heading(offset)));
         List<List<Span>> rows = new ArrayList<>();

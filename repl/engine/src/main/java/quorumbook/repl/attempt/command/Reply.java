@@ -41,7 +41,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     }
 
     @FunctionalInterface
-    public interface Ending {
+    public interface EndAction {
         void run() throws Exception;
     }
 
@@ -68,12 +68,12 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     }
 
     /** @param around see {@link Scripts#around} */
-    public static Reply run(String script, BiFunction<String, Supplier<Turn>, Turn> around, Ending atEnd) {
-        Iterator<String> once = List.of(script).iterator();
+    public static Reply run(String script, BiFunction<String, Supplier<Turn>, Turn> around, EndAction atEnd) {
+        Iterator<String> remainingScripts = List.of(script).iterator();
         return runAll(new Scripts() {
             @Override
             public Optional<String> next() {
-                return once.hasNext() ? Optional.of(once.next()) : Optional.empty();
+                return remainingScripts.hasNext() ? Optional.of(remainingScripts.next()) : Optional.empty();
             }
 
             @Override

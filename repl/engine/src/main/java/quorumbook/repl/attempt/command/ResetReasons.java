@@ -10,9 +10,9 @@ public final class ResetReasons {
     private ResetReasons() {}
 
     /** The reason, if there is any. An exception from the exercise's code is only logged: it must not fail the learner's command. */
-    public static Optional<String> of(Attempt attempt, Optional<Observation> settled) {
+    public static Optional<String> of(Attempt attempt, Optional<Observation> settledObservation) {
         try {
-            return attempt.lab().reasonToReset(attempt.history(), settled);
+            return attempt.lab().reasonToReset(attempt.history(), settledObservation);
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(ResetReasons.class)
                     .warn("reasonToReset of {} failed", attempt.lab().id(), e);

@@ -14,24 +14,25 @@ final class ScratchFacts {
 
     private ScratchFacts() {}
 
-    static void noteUses(AttemptSession session, String java) {
-        Set<String> used =
+    static void recordUses(AttemptSession session, String java) {
+        Set<String> usedNames =
                 new JavaWords(java).names().filter(name -> name.matches(NAME)).collect(Collectors.toSet());
         session.typedLines().all().forEach(line -> {
             line.facts(Fact.NamedValue.class)
-                    .forEach(named -> used.remove(named.value().name()));
+                    .forEach(named -> usedNames.remove(named.value().name()));
             line.facts(Fact.InheritedVariable.class)
-                    .forEach(known -> used.remove(known.variable().name()));
+                    .forEach(known -> usedNames.remove(known.variable().name()));
         });
         // Read the variables only if needed, because that calls toString on each of them.
-        if (!used.isEmpty()) {
+        if (!usedNames.isEmpty()) {
             session.interpreters().variables().stream()
-                    .filter(variable -> used.contains(variable.name()) && !java.startsWith("var " + variable.name()))
+                    .filter(variable ->
+                            usedNames.contains(variable.name()) && !java.startsWith("var " + variable.name()))
                     .forEach(variable -> session.typedLines().addFact(new Fact.InheritedVariable(variable)));
         }
     }
 
-    static void noteResults(AttemptSession session, Evaluation evaluation) {
+    static void recordResults(AttemptSession session, Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Value value && value.name().matches(NAME)) {
                 session.typedLines().addFact(new Fact.NamedValue(value));

@@ -27,39 +27,41 @@ public final class ScreenVerdict {
     private static final int MAX_QUOTED_LINES = 3;
 
     private final Report report;
-    private final Optional<Judged> first;
+    private final Optional<Judged> firstProblem;
     private final FailureDetails details;
-    private final Function<Judged, List<Integer>> moments;
-    private final NextSteps next;
+    private final Function<Judged, List<Integer>> timelineNumbers;
+    private final NextSteps nextSteps;
 
-    private ScreenVerdict(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
+    private ScreenVerdict(Report report, Function<Judged, List<Integer>> timelineNumbers, NextSteps nextSteps) {
         this.report = report;
-        this.moments = moments;
-        this.next = next;
-        this.first = report.judged().stream()
+        this.timelineNumbers = timelineNumbers;
+        this.nextSteps = nextSteps;
+        this.firstProblem = report.judged().stream()
                 .filter(each ->
                         each.verdict().outcome() == report.outcome() && report.outcome() != Verdict.Outcome.PASS)
                 .findFirst();
-        this.details = first.map(judged -> Verdicts.details(report, judged, FailureDetails.Size.SCREEN))
+        this.details = firstProblem
+                .map(judged -> Verdicts.details(report, judged, FailureDetails.Size.SCREEN))
                 .orElse(FailureDetails.NONE);
     }
 
     /**
-     * @param moments maps a check to the numbers of the timeline entries at which its claim was violated
+     * @param timelineNumbers maps a check to the numbers of the timeline entries at which its claim was violated
      * @param above the other output of this check, which is shown above the verdict
      */
-    public static Page of(Report report, Function<Judged, List<Integer>> moments, NextSteps next, Page above) {
-        ScreenVerdict verdict = new ScreenVerdict(report, moments, next);
+    public static Page of(
+            Report report, Function<Judged, List<Integer>> timelineNumbers, NextSteps nextSteps, Page above) {
+        ScreenVerdict verdict = new ScreenVerdict(report, timelineNumbers, nextSteps);
         // After a failed extended check, reserve one more row, which says where the course teaches the fix.
-        int room = ROWS - rows(above) - (report.extended().isPresent() ? 1 : 0);
+        int availableRows = ROWS - rows(above) - (report.extended().isPresent() ? 1 : 0);
         Page list = verdict.everyCheck();
-        return verdict.first
+        return verdict.firstProblem
                 .filter(judged -> judged.verdict() instanceof Verdict.Fail)
-                .filter(failed -> rows(list) > room
+                .filter(failed -> rows(list) > availableRows
                         || !Verdicts.example(report, failed, MIN_STEP_ROWS)
                                 .lines()
                                 .isEmpty())
-                .map(failed -> verdict.onlyFailure(failed, room))
+                .map(failed -> verdict.onlyFailure(failed, availableRows))
                 .orElse(list);
     }
 
@@ -73,8 +75,8 @@ public final class ScreenVerdict {
         int skipped = 0;
         boolean shortened = false;
         for (Judged judged : report.judged()) {
-            if (first.equals(Optional.of(judged))) {
-                Verdicts.claim(page.page(Verdicts.extendedCheckNote(report, judged)), report, judged);
+            if (firstProblem.equals(Optional.of(judged))) {
+                Verdicts.addClaimRow(page.page(Verdicts.extendedCheckNote(report, judged)), report, judged);
                 explain(page, judged, details);
                 shortened |= details.rows().size()
                         < Verdicts.details(report, judged, FailureDetails.Size.PAGE)
@@ -93,7 +95,7 @@ public final class ScreenVerdict {
         }
         return page.page(Verdicts.caseCount(report))
                 .gap()
-                .page(Verdicts.closing(report, next))
+                .page(Verdicts.footer(report, nextSteps))
                 .build();
     }
 
@@ -101,31 +103,33 @@ public final class ScreenVerdict {
      * Shows only this failure. The rows are used first for its reasons and the code line that caused it, then for the steps of the failing
      * run, and then for more code lines.
      */
-    private Page onlyFailure(Judged failed, int room) {
-        Page closing = closing(failed);
-        ExampleText shortest = Verdicts.example(report, failed, MIN_STEP_ROWS);
-        int quoted = shortest.lines().stream().anyMatch(line -> line.role() == Counterexample.Role.CAUSE)
-                ? Math.min(1, quotes(shortest).size())
-                : 0;
-        int available = room - rows(closing) - quoted;
+    private Page onlyFailure(Judged failed, int availableRows) {
+        Page footer = footer(failed);
+        ExampleText shortestExample = Verdicts.example(report, failed, MIN_STEP_ROWS);
+        int reservedQuoteRows =
+                shortestExample.lines().stream().anyMatch(line -> line.role() == Counterexample.Role.CAUSE)
+                        ? Math.min(1, quotes(shortestExample).size())
+                        : 0;
+        int available = availableRows - rows(footer) - reservedQuoteRows;
         int detailRows = details.rows().size();
         while (detailRows > 1
-                && rows(reasons(failed, detailRows)) + shortest.lines().size() > available) {
+                && rows(reasons(failed, detailRows)) + shortestExample.lines().size() > available) {
             detailRows--;
         }
         Page reasons = reasons(failed, detailRows);
-        int left = available - rows(reasons);
-        ExampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, left));
+        int remainingRows = available - rows(reasons);
+        ExampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, remainingRows));
 
         Page.Builder page = Page.builder().page(reasons);
         Verdicts.show(page, example);
         quotes(example).stream()
                 .limit(Math.min(
                         MAX_QUOTED_LINES,
-                        quoted + Math.max(0, left - example.lines().size())))
+                        reservedQuoteRows
+                                + Math.max(0, remainingRows - example.lines().size())))
                 .sorted(Comparator.comparingInt(quote -> quote.source().line()))
                 .forEach(line -> Verdicts.row(page, line.place(), Span.code(line.text())));
-        return page.page(closing).build();
+        return page.page(footer).build();
     }
 
     /** The code lines to quote. Stops at a line that the failure's details already show, since later lines matter less. */
@@ -145,22 +149,28 @@ public final class ScreenVerdict {
 
     private void heading(Page.Builder page, Judged judged) {
         page.indented(
-                2, Verdicts.mark(report, judged), Span.plain(Message.of(" {0}", Verdicts.heading(report, judged))));
+                2,
+                Verdicts.outcomeSymbol(report, judged),
+                Span.plain(Message.of(" {0}", Verdicts.heading(report, judged))));
     }
 
-    private void explain(Page.Builder page, Judged judged, FailureDetails shown) {
-        Verdicts.expected(page, report, judged);
-        Verdicts.reasons(page, Verdicts.seeAtPrompt(judged, shown, moments.apply(judged)), shown);
+    private void explain(Page.Builder page, Judged judged, FailureDetails shownDetails) {
+        Verdicts.addExpectedRow(page, report, judged);
+        Verdicts.addReasonRows(
+                page, Verdicts.withPromptCommands(judged, shownDetails, timelineNumbers.apply(judged)), shownDetails);
     }
 
     /** The headlines of the other failures, and the last line of the verdict. */
-    private Page closing(Judged failed) {
+    private Page footer(Judged failed) {
         Page.Builder page = Page.builder();
         report.judged().stream()
                 .filter(each -> each.verdict() instanceof Verdict.Fail
                         && !Verdicts.heading(report, each).equals(Verdicts.heading(report, failed)))
                 .forEach(each -> heading(page, each));
-        return page.line(Verdicts.outcome(report), next.afterFailure(report), Span.plain(" /check details shows more."))
+        return page.line(
+                        Verdicts.outcome(report),
+                        nextSteps.afterFailure(report),
+                        Span.plain(" /check details shows more."))
                 .build();
     }
 }

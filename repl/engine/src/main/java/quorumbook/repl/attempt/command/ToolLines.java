@@ -19,12 +19,12 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
     Turn writeFile(String input) throws InterruptedException {
         Pipeline line = parse(input);
         String text = String.join("\n", line.input().orElseThrow());
-        boolean hasQuotedMark = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
+        boolean hasQuotedDelimiter = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
         session.interpreters()
                 .tools()
                 .print(
                         line,
-                        () -> (hasQuotedMark ? text : Variables.expand(session, text))
+                        () -> (hasQuotedDelimiter ? text : Variables.expand(session, text))
                                 .lines()
                                 .toList());
         session.screen()
@@ -41,14 +41,14 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
     }
 
     /** Runs a command on ZooKeeper's data files. The command is recorded for the submission only if it changes a file. */
-    Turn zkFiles(String input) throws InterruptedException {
+    Turn runZkFileCommand(String input) throws InterruptedException {
         session.attempt();
         Pipeline line = parse(input);
         session.interpreters().tools().runZkFileCommand(line, () -> session.recordInput(line.command()));
         return Turn.DONE;
     }
 
-    boolean zk(String input) throws InterruptedException {
+    boolean runZk(String input) throws InterruptedException {
         session.attempt();
         Pipeline line = parse(input);
         String command = line.command().replaceFirst("^zk\\s+", "");
@@ -59,7 +59,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         }
         boolean succeeded = session.interpreters().tools().runZk(line);
         if (succeeded) {
-            HardQuotas.note(command, session.lab().cluster())
+            HardQuotas.warningFor(command, session.lab().cluster())
                     .ifPresent(note -> session.screen().show(Page.of(Span.warning(note))));
         }
         return succeeded;
@@ -73,7 +73,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
                 .show(JobStarted.page(session, session.interpreters().tools().startJob(parse(input))));
     }
 
-    boolean kafka(String input) throws InterruptedException {
+    boolean runKafka(String input) throws InterruptedException {
         session.attempt();
         Optional<String> job = Pipeline.withoutAmpersand(input);
         if (job.isPresent()) {

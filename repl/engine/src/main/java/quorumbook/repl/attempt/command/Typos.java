@@ -8,22 +8,22 @@ import quorumbook.lessons.Nearest;
 
 /** The message for a command that is unknown or ambiguous. */
 final class Typos {
-    private static final String LIST = "Type /list to see your imports, methods and classes.";
-    private static final String CLASS_PATH =
+    private static final String LIST_ADVICE = "Type /list to see your imports, methods and classes.";
+    private static final String CLASS_PATH_ADVICE =
             "The class path is set at the start: use the option --class-path to add jars.";
 
     /** Advice for the commands that only jshell has. */
     private static final Map<String, String> JSHELL_ADVICE = Map.of(
             "imports",
-            LIST,
+            LIST_ADVICE,
             "methods",
-            LIST,
+            LIST_ADVICE,
             "types",
-            LIST,
+            LIST_ADVICE,
             "env",
-            CLASS_PATH,
+            CLASS_PATH_ADVICE,
             "classpath",
-            CLASS_PATH,
+            CLASS_PATH_ADVICE,
             "reload",
             "Type /java restart for a new JVM with your definitions.",
             "set",
@@ -34,26 +34,27 @@ final class Typos {
     private Typos() {}
 
     /**
-     * @param shown the command as it appears in the message
-     * @param typed the name without the slash
+     * @param shownName the command as it appears in the message
+     * @param typedName the name without the slash
      */
-    static String unknown(String shown, String typed) {
-        if (JSHELL_ADVICE.containsKey(typed)) {
-            return JSHELL_ADVICE.get(typed);
+    static String unknownCommandMessage(String shownName, String typedName) {
+        if (JSHELL_ADVICE.containsKey(typedName)) {
+            return JSHELL_ADVICE.get(typedName);
         }
-        if (List.of("ls", "cd", "rm", "cat", "mkdir", "get", "create", "delete").contains(typed)) {
-            return Message.of("There is no command '{0}'. ZooKeeper's commands begin with zk, as in zk ls /", shown);
+        if (List.of("ls", "cd", "rm", "cat", "mkdir", "get", "create", "delete").contains(typedName)) {
+            return Message.of(
+                    "There is no command '{0}'. ZooKeeper's commands begin with zk, as in zk ls /", shownName);
         }
-        List<String> possible =
-                Command.beginningWith(typed).stream().map(Command::word).toList();
-        if (possible.size() > 1) {
-            return Message.of("'{0}' may be {1}.", shown, withSlashes(possible));
+        List<String> candidates =
+                Command.beginningWith(typedName).stream().map(Command::word).toList();
+        if (candidates.size() > 1) {
+            return Message.of("'{0}' may be {1}.", shownName, withSlashes(candidates));
         }
-        List<String> near =
-                Nearest.of(typed, Stream.of(Command.values()).map(Command::word).toList());
-        return near.isEmpty()
-                ? Message.of("There is no command '{0}'. /help lists them.", shown)
-                : Message.of("There is no command '{0}'. Did you mean {1}?", shown, withSlashes(near));
+        List<String> similarNames = Nearest.of(
+                typedName, Stream.of(Command.values()).map(Command::word).toList());
+        return similarNames.isEmpty()
+                ? Message.of("There is no command '{0}'. /help lists them.", shownName)
+                : Message.of("There is no command '{0}'. Did you mean {1}?", shownName, withSlashes(similarNames));
     }
 
     private static List<String> withSlashes(List<String> names) {

@@ -27,34 +27,36 @@ final class Variables {
     private Variables() {}
 
     static String expand(AttemptSession session, String text) {
-        String given = Submission.withGivenValues(text, session.given().values());
+        String textWithGivenValues =
+                Submission.withGivenValues(text, session.given().values());
         // Read the variables only if needed, because that calls toString on each of them.
-        if (!NAME.matcher(given).find()) {
-            return given;
+        if (!NAME.matcher(textWithGivenValues).find()) {
+            return textWithGivenValues;
         }
         Map<String, String> values = new HashMap<>();
         session.interpreters().variables().forEach(each -> values.put(each.name(), unquoted(each.value())));
         if (session.screen().isAttended()) {
-            Set<String> known = new TreeSet<>(values.keySet());
-            known.addAll(session.given().values().keySet());
-            USE.matcher(given)
+            Set<String> knownNames = new TreeSet<>(values.keySet());
+            knownNames.addAll(session.given().values().keySet());
+            USE.matcher(textWithGivenValues)
                     .results()
                     .map(use -> use.group(1))
                     .distinct()
-                    .filter(name -> !known.contains(name))
-                    .forEach(name -> session.screen().show(Page.of(Span.warning(unknown(name, known)))));
+                    .filter(name -> !knownNames.contains(name))
+                    .forEach(name ->
+                            session.screen().show(Page.of(Span.warning(unknownVariableMessage(name, knownNames)))));
         }
         // Replace names with underscores first. Given.fill ends a name at an underscore, but a shell variable's name
         // may contain one.
-        String withLongNames = WITH_UNDERSCORE
-                .matcher(given)
+        String withUnderscoreNamesExpanded = WITH_UNDERSCORE
+                .matcher(textWithGivenValues)
                 .replaceAll(use -> Matcher.quoteReplacement(
                         values.getOrDefault(use.group().replaceAll("[${}]", ""), use.group())));
-        return new Given(0, values).fill(withLongNames);
+        return new Given(0, values).fill(withUnderscoreNamesExpanded);
     }
 
-    private static String unknown(String name, Set<String> known) {
-        return Nearest.of(name, known).stream()
+    private static String unknownVariableMessage(String name, Set<String> knownNames) {
+        return Nearest.of(name, knownNames).stream()
                 .findFirst()
                 .map(meant -> Texts.of(
                         "There is no variable {0}, so the command gets that text as it is. Did you mean {1}?",
@@ -64,7 +66,7 @@ final class Variables {
                         "$" + name));
     }
 
-    static Map<String, String> types(AttemptSession session) throws InterruptedException {
+    static Map<String, String> typesByName(AttemptSession session) throws InterruptedException {
         session.awaitReady();
         Map<String, String> types = new HashMap<>();
         session.interpreters().variables().forEach(each -> types.put(each.name(), each.type()));

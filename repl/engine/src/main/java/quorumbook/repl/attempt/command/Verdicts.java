@@ -36,12 +36,14 @@ public final class Verdicts {
         return page(report, judged -> List.of(), NextSteps.DEFAULT);
     }
 
-    /** @param moments maps a check to the numbers of the timeline entries at which its claim was violated */
-    static Page page(Report report, Function<Judged, List<Integer>> moments, NextSteps next) {
+    /** @param timelineNumbers maps a check to the numbers of the timeline entries at which its claim was violated */
+    static Page page(Report report, Function<Judged, List<Integer>> timelineNumbers, NextSteps next) {
         return Page.builder()
-                .page(claims(report, (judged, details) -> seeAtPrompt(judged, details, moments.apply(judged))))
+                .page(claims(
+                        report,
+                        (judged, details) -> withPromptCommands(judged, details, timelineNumbers.apply(judged))))
                 .gap()
-                .page(closing(report, next))
+                .page(footer(report, next))
                 .build();
     }
 
@@ -66,11 +68,11 @@ public final class Verdicts {
 
     /** The claims alone, without advice that needs a prompt. */
     public static Page claims(Report report) {
-        return claims(report, (judged, details) -> withoutPrompt(judged.verdict()));
+        return claims(report, (judged, details) -> withoutPromptAdvice(judged.verdict()));
     }
 
-    /** @param advised returns the verdict with the advice that suits the place where the page is shown */
-    private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> advised) {
+    /** @param withAdvice returns the verdict with the advice that suits the place where the page is shown */
+    private static Page claims(Report report, BiFunction<Judged, FailureDetails, Verdict> withAdvice) {
         Page.Builder page = Page.builder();
         // List skipped checks only if no check has failed or is unknown, because then nothing else explains why they
         // were skipped.
@@ -78,17 +80,20 @@ public final class Verdicts {
                 .filter(each ->
                         !(each.verdict() instanceof Verdict.Skipped) || report.outcome() == Verdict.Outcome.SKIPPED)
                 .toList();
-        Set<FailureDetails> shown = new HashSet<>();
+        Set<FailureDetails> shownDetails = new HashSet<>();
         for (int index = 0; index < all.size(); index++) {
             Judged judged = all.get(index);
             page.page(extendedCheckNote(report, judged));
-            claim(page, report, judged);
+            addClaimRow(page, report, judged);
             // If consecutive checks have the same reason, show it once, below the last of them.
             if (index + 1 == all.size()
                     || !judged.verdict().equals(all.get(index + 1).verdict())) {
                 FailureDetails details = details(report, judged, FailureDetails.Size.PAGE);
-                expected(page, report, judged);
-                reasons(page, advised.apply(judged, details), shown.add(details) ? details : FailureDetails.NONE);
+                addExpectedRow(page, report, judged);
+                addReasonRows(
+                        page,
+                        withAdvice.apply(judged, details),
+                        shownDetails.add(details) ? details : FailureDetails.NONE);
                 show(page, example(report, judged, ExampleText.PAGE_ROWS));
             }
         }
@@ -105,16 +110,16 @@ public final class Verdicts {
     }
 
     /** Returns the verdict with more suggested commands: {@code /timeline} at the failure, and {@code /logs} for the worker. */
-    static Verdict seeAtPrompt(Judged judged, FailureDetails details, List<Integer> moments) {
+    static Verdict withPromptCommands(Judged judged, FailureDetails details, List<Integer> timelineNumbers) {
         if (!(judged.verdict() instanceof Verdict.Fail fail)) {
             return judged.verdict();
         }
         List<String> commands = new ArrayList<>(List.of(fail.see()));
-        if (!moments.isEmpty()) {
+        if (!timelineNumbers.isEmpty()) {
             commands.remove(TIMELINE);
-            commands.add(TIMELINE + " " + moments.get(0));
+            commands.add(TIMELINE + " " + timelineNumbers.get(0));
         }
-        details.worker().ifPresent(worker -> commands.add("/logs " + WorkerOutput.argument(worker)));
+        details.worker().ifPresent(worker -> commands.add("/logs " + WorkerOutput.asArgument(worker)));
         return Verdict.fail(
                 fail.expected(),
                 fail.actual(),
@@ -123,7 +128,7 @@ public final class Verdicts {
                         .orElseThrow());
     }
 
-    private static Verdict withoutPrompt(Verdict verdict) {
+    private static Verdict withoutPromptAdvice(Verdict verdict) {
         if (verdict instanceof Verdict.Fail fail) {
             return Verdict.fail(fail.expected(), PromptAdvice.actual(fail.actual()), PromptAdvice.see(fail.see()));
         }
@@ -164,10 +169,10 @@ public final class Verdicts {
                 : Page.empty();
     }
 
-    static void claim(Page.Builder page, Report report, Judged judged) {
+    static void addClaimRow(Page.Builder page, Report report, Judged judged) {
         page.indented(
                 2,
-                mark(report, judged),
+                outcomeSymbol(report, judged),
                 Span.plain(Message.of(" {0}  ", heading(report, judged))),
                 Span.faint(judged.check().id()));
     }
@@ -180,14 +185,14 @@ public final class Verdicts {
                 .map(Event.Called.class::cast);
     }
 
-    static void expected(Page.Builder page, Report report, Judged judged) {
+    static void addExpectedRow(Page.Builder page, Report report, Judged judged) {
         if (judged.verdict() instanceof Verdict.Fail fail
                 && Headline.of(report, judged).showsExpected()) {
             row(page, Message.of("expected"), Span.plain(fail.expected()));
         }
     }
 
-    static void reasons(Page.Builder page, Verdict verdict, FailureDetails details) {
+    static void addReasonRows(Page.Builder page, Verdict verdict, FailureDetails details) {
         if (verdict instanceof Verdict.Fail fail) {
             row(page, Message.of("actual"), Span.bad(fail.actual()));
             details.rows().forEach(each -> row(page, each.label(), Span.plain(each.text())));
@@ -207,8 +212,8 @@ public final class Verdicts {
         return "  " + label + " ".repeat(Math.max(1, INDENT - 2 - Columns.of(label)));
     }
 
-    static void row(Page.Builder page, String name, Span words) {
-        page.indented(INDENT, Span.faint(padded(name)), words);
+    static void row(Page.Builder page, String name, Span content) {
+        page.indented(INDENT, Span.faint(padded(name)), content);
     }
 
     /** The failure's headline if the check has failed, and otherwise its claim. */
@@ -223,7 +228,7 @@ public final class Verdicts {
                 : judged.check().claim();
     }
 
-    static Span mark(Report report, Judged judged) {
+    static Span outcomeSymbol(Report report, Judged judged) {
         switch (judged.verdict().outcome()) {
             case PASS:
                 return report.passesLate(judged) ? Span.warning("~") : Span.good("✓");
@@ -236,7 +241,7 @@ public final class Verdicts {
         }
     }
 
-    static Page closing(Report report, NextSteps next) {
+    static Page footer(Report report, NextSteps next) {
         switch (report.outcome()) {
             case PASS:
                 return next.hasNextButton()
@@ -280,7 +285,7 @@ public final class Verdicts {
                         : "The extended check did not run, because the ordinary check must pass first."));
     }
 
-    public static List<String> failed(Report report) {
+    public static List<String> failedCheckIds(Report report) {
         return report.judged().stream()
                 .filter(judged -> judged.verdict() instanceof Verdict.Fail)
                 .map(judged -> judged.check().id())

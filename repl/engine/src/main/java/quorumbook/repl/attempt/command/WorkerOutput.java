@@ -16,14 +16,14 @@ final class WorkerOutput {
     private WorkerOutput() {}
 
     /** A worker's name as one word: {@code member-2}. */
-    static String argument(String worker) {
+    static String asArgument(String worker) {
         return worker.replace(' ', '-');
     }
 
     static List<String> names(AttemptSession session) {
         Stream<String> ofCheck = session.latestReport().stream()
                 .flatMap(report -> workers(report.history()))
-                .map(WorkerOutput::argument);
+                .map(WorkerOutput::asArgument);
         return Stream.concat(SystemCommand.workerNames(session).stream(), ofCheck)
                 .distinct()
                 .toList();
@@ -35,8 +35,8 @@ final class WorkerOutput {
                 .flatMap(report -> workers(report.history()))
                 .filter(worker -> (arguments.text() + " ").startsWith(worker + " "))
                 .max(Comparator.comparingInt(String::length))
-                .map(worker ->
-                        new CommandArguments(argument(worker) + arguments.text().substring(worker.length())))
+                .map(worker -> new CommandArguments(
+                        asArgument(worker) + arguments.text().substring(worker.length())))
                 .orElse(arguments);
     }
 
@@ -55,7 +55,7 @@ final class WorkerOutput {
         return session.latestReport()
                 .map(Report::history)
                 .flatMap(history -> workers(history)
-                        .filter(worker -> argument(worker).equals(name))
+                        .filter(worker -> asArgument(worker).equals(name))
                         .findFirst()
                         .map(worker -> OutputText.of(history, worker)));
     }

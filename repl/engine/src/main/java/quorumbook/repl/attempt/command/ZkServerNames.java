@@ -34,8 +34,10 @@ final class ZkServerNames {
      */
     static List<NodeId> meantBy(String word, ClusterSpec spec) {
         List<NodeId> all = all(spec);
-        Optional<NodeId> named =
-                NodeId.parse(word).or(() -> spec instanceof HandInstalled own ? installed(word, own) : numbered(word));
+        Optional<NodeId> named = NodeId.parse(word)
+                .or(() -> spec instanceof HandInstalled handInstalled
+                        ? byInstalledConfig(word, handInstalled)
+                        : byNumberedConfig(word));
         if (named.isEmpty() && DEFAULT_FILE.matcher(word).matches()) {
             return all;
         }
@@ -49,13 +51,13 @@ final class ZkServerNames {
         return String.join(", ", servers.stream().map(NodeId::toString).toList());
     }
 
-    private static Optional<NodeId> numbered(String file) {
+    private static Optional<NodeId> byNumberedConfig(String file) {
         Matcher found = NUMBERED.matcher(file);
         return found.matches() ? Optional.of(NodeId.zk(Integer.parseInt(found.group(1)))) : Optional.empty();
     }
 
     /** Accepts only the exact paths of the learner's own config files, because the server would not start from any other file. */
-    private static Optional<NodeId> installed(String file, HandInstalled spec) {
+    private static Optional<NodeId> byInstalledConfig(String file, HandInstalled spec) {
         return all(spec).stream()
                 .filter(server -> file.replaceFirst("^\\./", "").equals(server + "/zoo.cfg")
                         || file.equals(spec.configuration(server).toString().replace('\\', '/')))

@@ -21,21 +21,21 @@ import quorumbook.labs.text.Texts;
  * @param notes why a server that runs is reported as "probably not running"
  */
 record ZkServerStatus(List<String> lines, List<String> notes) {
-    private static final String NO_MODE = "Error contacting service. It is probably not running.";
+    private static final String NOT_RUNNING_MESSAGE = "Error contacting service. It is probably not running.";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     static ZkServerStatus of(Cluster cluster, List<NodeId> servers) {
         Map<NodeId, Condition> conditions = new HashMap<>();
-        Map<NodeId, Endpoint> asked = new HashMap<>();
+        Map<NodeId, Endpoint> queriedServers = new HashMap<>();
         for (NodeId server : servers) {
             Condition condition = cluster.condition(server);
             conditions.put(server, condition);
             // Query only running servers, because another program may listen at the port of a server that is down.
             if (condition == Condition.RUNNING || condition == Condition.ISOLATED) {
-                asked.put(server, cluster.client(server));
+                queriedServers.put(server, cluster.client(server));
             }
         }
-        Map<NodeId, String> answers = FourLetterWords.ask("srvr", asked, TIMEOUT);
+        Map<NodeId, String> answers = FourLetterWords.ask("srvr", queriedServers, TIMEOUT);
         List<String> notes = servers.stream()
                 .flatMap(server -> note(
                         server,
@@ -58,19 +58,19 @@ record ZkServerStatus(List<String> lines, List<String> notes) {
                 "Client port found: %d. Client address: %s. Client SSL: false.".formatted(client.port(), client.host());
         // The learner's own zoo.cfg may name a port other than the queried port. So print the port only if the server
         // answered there.
-        boolean isKnown = !(cluster.spec() instanceof HandInstalled) || answers.containsKey(server);
-        return new ZkServerStatus(isKnown ? List.of(port, result) : List.of(result), notes);
+        boolean isPortKnown = !(cluster.spec() instanceof HandInstalled) || answers.containsKey(server);
+        return new ZkServerStatus(isPortKnown ? List.of(port, result) : List.of(result), notes);
     }
 
     private static String result(String answer) {
         return answer.lines()
                 .filter(line -> line.startsWith("Mode: "))
                 .findFirst()
-                .orElse(NO_MODE);
+                .orElse(NOT_RUNNING_MESSAGE);
     }
 
     private static Optional<String> note(NodeId server, Condition condition, Optional<String> answer) {
-        if (!result(answer.orElse("")).equals(NO_MODE)) {
+        if (!result(answer.orElse("")).equals(NOT_RUNNING_MESSAGE)) {
             return Optional.empty();
         }
         return switch (condition) {

@@ -12,8 +12,8 @@ class HardQuotasTest {
     void onlyAHardQuotaThatIsNotEnforcedGetsANote() {
         SideBySide playground = new SideBySide(Ensemble.of(3).with(HardQuotas.ENFORCED), KRaft.combined(1));
 
-        assertThat(HardQuotas.note("setquota -N 2 /a", Ensemble.of(3))).isPresent();
-        assertThat(HardQuotas.note("setquota -n 2 /a", Ensemble.of(3))).isEmpty();
-        assertThat(HardQuotas.note("setquota -N 2 /a", playground)).isEmpty();
+        assertThat(HardQuotas.warningFor("setquota -N 2 /a", Ensemble.of(3))).isPresent();
+        assertThat(HardQuotas.warningFor("setquota -n 2 /a", Ensemble.of(3))).isEmpty();
+        assertThat(HardQuotas.warningFor("setquota -N 2 /a", playground)).isEmpty();
     }
 }

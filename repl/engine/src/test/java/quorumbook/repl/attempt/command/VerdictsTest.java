@@ -44,8 +44,8 @@ class VerdictsTest {
         Report.Judged passed = new Report.Judged(REPORT.judged().get(0).check(), Verdict.pass(""));
         Report solved = new Report(REPORT.lab(), 1, List.of(passed), REPORT.history());
 
-        assertThat(Verdicts.closing(solved, NextSteps.DEFAULT).plainText()).contains("Type /next");
-        assertThat(Verdicts.closing(solved, new NextSteps(false, true)).plainText())
+        assertThat(Verdicts.footer(solved, NextSteps.DEFAULT).plainText()).contains("Type /next");
+        assertThat(Verdicts.footer(solved, new NextSteps(false, true)).plainText())
                 .isEqualToIgnoringNewLines("Solved.");
     }
 

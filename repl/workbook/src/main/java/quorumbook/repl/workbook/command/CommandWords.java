@@ -97,6 +97,6 @@ final class CommandWords {
         }
         return command == Command.GOTO
                 ? GotoCommand.suggestion(workbook, text)
-                : Message.of("Type {0} to {1}.", command.usage(), Message.of(command.about()));
+                : Message.of("Type {0} to {1}.", command.usage(), Message.of(command.description()));
     }
 }

@@ -83,6 +83,6 @@ final class HintCommand implements CommandHandler<Workbook> {
     }
 
     private static Optional<String> firstFailed(Report report) {
-        return Verdicts.failed(report).stream().findFirst();
+        return Verdicts.failedCheckIds(report).stream().findFirst();
     }
 }

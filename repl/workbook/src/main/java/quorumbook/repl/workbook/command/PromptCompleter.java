@@ -80,7 +80,7 @@ final class PromptCompleter {
         int wordStart = wordStart(before);
         if (wordStart <= slash) {
             return Command.beginningWith(before.substring(slash + 1)).stream()
-                    .map(command -> new Suggestion(slash, "/" + command.word(), true, "", command.about()))
+                    .map(command -> new Suggestion(slash, "/" + command.word(), true, "", command.description()))
                     .toList();
         }
         CommandArguments typed = new CommandArguments(before.substring(slash + 1, wordStart));

@@ -77,7 +77,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         }
         return offeredQuestion()
                 .filter(question -> StrayInput.mayBeAnAnswer(text, this::isDeclared))
-                .map(question -> PredictCommand.unreadable(workbook.session(), question, text.strip()))
+                .map(question -> PredictCommand.unreadableAnswerPage(workbook.session(), question, text.strip()))
                 .or(() -> StrayInput.advice(text, this::isDeclared).map(advice -> Page.of(Span.bad(advice))));
     }
 
@@ -149,7 +149,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
 
     /** Runs an input that was entered directly. The lines of a file that a command runs do not pass through this method. */
     private Turn runInput(String input) {
-        Optional<Command> named = Command.in(input);
+        Optional<Command> named = Command.ofInput(input);
         if (named.isEmpty()) {
             return dispatcher.submit(input);
         }
@@ -204,7 +204,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     public Optional<Page> explain(String input, int cursor) {
         return Language.of(input) == Language.JAVA
                 ? workbook.session().vocabulary().explain(input, cursor)
-                : Command.in(input).map(HelpCommand::page);
+                : Command.ofInput(input).map(HelpCommand::page);
     }
 
     @Override

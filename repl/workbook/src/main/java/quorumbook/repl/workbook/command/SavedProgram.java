@@ -131,13 +131,13 @@ final class SavedProgram {
         List<ParsedInput> due = edits.dueActions(source);
         return program.layout(source).actions().stream()
                 .filter(each -> Language.of(each.text()) != Language.COMMAND
-                        || Command.in(each.text()).filter(Command::isSaved).isPresent())
+                        || Command.ofInput(each.text()).filter(Command::isSaved).isPresent())
                 .filter(each -> due.contains(each) || (allStatements && Language.of(each.text()) == Language.JAVA))
                 .toList();
     }
 
     /** Runs the actions and then the command. An action counts as run once it begins, so those after a Ctrl-C remain pending. */
-    Reply run(List<ParsedInput> actions, String command, Reply.Ending atEnd) {
+    Reply run(List<ParsedInput> actions, String command, Reply.EndAction atEnd) {
         Iterator<ParsedInput> remaining = actions.iterator();
         return Reply.run(
                 InputReader.write(ParsedInput.texts(actions)) + command,

@@ -32,7 +32,7 @@ final class Waits {
             return Kind.MAY_WRITE;
         }
         // A stored attempt may have been edited, so its command may be unknown.
-        Optional<Command> command = Command.in(line.text());
+        Optional<Command> command = Command.ofInput(line.text());
         if (command.filter(Command::controlsServers).isPresent()) {
             return Kind.CONTROLS_SERVERS;
         }

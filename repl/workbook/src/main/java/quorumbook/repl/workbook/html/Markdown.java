@@ -167,7 +167,7 @@ public final class Markdown {
     public static boolean isCommand(String text) {
         boolean isKnown = switch (Language.of(text)) {
             case COMMAND ->
-                Command.in(text)
+                Command.ofInput(text)
                         .filter(command -> new CommandArguments(text).first().equals("/" + command.word()))
                         .isPresent();
             case ZK, KAFKA, ZK_SERVER -> true;

@@ -120,7 +120,7 @@ public final class OtherFiles {
         // changes the lesson.
         boolean isScript = opened.inputs().stream()
                 .limit(parts.isEmpty() ? 0 : opened.inputs().lastIndexOf(parts.get(parts.size() - 1)))
-                .flatMap(each -> Command.in(each.text()).stream())
+                .flatMap(each -> Command.ofInput(each.text()).stream())
                 .anyMatch(command -> !command.isSaved());
         return !isScript
                 && !methods.isEmpty()

@@ -118,7 +118,7 @@ final class PagePrompt {
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
                 Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;
-        boolean isCheck = Command.in(text).equals(Optional.of(Command.CHECK));
+        boolean isCheck = Command.ofInput(text).equals(Optional.of(Command.CHECK));
         return !wasStopped && !isCheck && (isOneCommand || !wasSaved);
     }
 

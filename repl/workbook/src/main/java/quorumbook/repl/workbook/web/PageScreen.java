@@ -47,7 +47,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private List<Part> withoutLessonText(List<Part> parts) {
         boolean hasLessonText = parts.stream().anyMatch(Part.Markdown.class::isInstance)
                 && parts.containsAll(workbook.lesson().reading().page().parts());
-        boolean wasAskedFor = commands.running().flatMap(Command::in).equals(Optional.of(Command.TASK));
+        boolean wasAskedFor = commands.running().flatMap(Command::ofInput).equals(Optional.of(Command.TASK));
         if (!hasLessonText || wasAskedFor) {
             return parts;
         }
@@ -130,7 +130,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     /** The labels that replace question ids in the output of a check or prediction. Other output keeps the ids, for typing answers. */
     private QuestionNames questionNames() {
         String input = commands.running().orElse("");
-        boolean isCheck = Command.in(input).equals(Optional.of(Command.CHECK));
+        boolean isCheck = Command.ofInput(input).equals(Optional.of(Command.CHECK));
         if (!isCheck && !input.startsWith("/predict ")) {
             return QuestionNames.NONE;
         }

@@ -43,12 +43,13 @@ public final class Transcript {
         }
 
         boolean isCheck() {
-            return Command.in(input).equals(Optional.of(Command.CHECK));
+            return Command.ofInput(input).equals(Optional.of(Command.CHECK));
         }
 
         /** Whether the input may have changed what a check judges, unlike {@code /hint} or {@code /timeline}. */
         boolean isAction() {
-            return !input.isEmpty() && Command.in(input).map(Command::isSaved).orElse(true);
+            return !input.isEmpty()
+                    && Command.ofInput(input).map(Command::isSaved).orElse(true);
         }
     }
 

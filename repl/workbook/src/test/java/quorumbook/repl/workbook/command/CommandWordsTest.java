@@ -61,7 +61,7 @@ class CommandWordsTest extends AtThePrompt {
         try (PromptCommands commands = new PromptCommands(workbook, dialogue)) {
             for (Command command : Command.values()) {
                 assertThat(dialogue.submitAll("/" + command.word() + " --help")).isEqualTo(Turn.DONE);
-                assertThat(attended.text()).contains(command.about());
+                assertThat(attended.text()).contains(command.description());
                 assertThat(commands.choices(command, new CommandArguments("")))
                         .allSatisfy(
                                 word -> assertThat(CommandWords.refusal(command, new CommandArguments(word), workbook))
@@ -91,7 +91,8 @@ class CommandWordsTest extends AtThePrompt {
             """)
     void shortFormsAreWrittenOut(String lesson, String typed, String saved) {
         open(lesson, screen);
-        assertThat(Shorthand.expand(Command.in(typed).orElseThrow(), new CommandArguments(typed), workbook.session()))
+        assertThat(Shorthand.expand(
+                        Command.ofInput(typed).orElseThrow(), new CommandArguments(typed), workbook.session()))
                 .isEqualTo(saved);
     }
 
