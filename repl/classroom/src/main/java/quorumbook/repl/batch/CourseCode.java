@@ -38,7 +38,7 @@ record CourseCode(CourseContent content, LessonId exercise) {
 
     /** The installed right answers, the model answer first. Built-in answers are public, so they count even if the course hides them. */
     List<Answer> answers() {
-        AnswerFolder folder = new AnswerFolder(content.answers(exercise), content);
+        AnswerFolder folder = new AnswerFolder(content.answersFolder(exercise), content);
         try {
             return content
                     .lab(exercise)

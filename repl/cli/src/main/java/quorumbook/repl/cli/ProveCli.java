@@ -181,7 +181,7 @@ final class ProveCli implements Callable<Integer> {
         try {
             Exercises.named(exercises, content, spec).stream()
                     .filter(id -> isSelected(id, content))
-                    .forEach(id -> all.addAll(new AnswerFolder(content.answers(id), content)
+                    .forEach(id -> all.addAll(new AnswerFolder(content.answersFolder(id), content)
                             .answers(content.lab(id).orElseThrow())));
         } catch (ProofException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));

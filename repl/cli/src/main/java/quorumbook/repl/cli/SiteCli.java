@@ -161,7 +161,7 @@ final class SiteCli implements Callable<Integer> {
                 })) {
             app.removeLeftovers(PlainScreen.ofStandardStreams());
             app.pullImages(
-                    lessons.stream().flatMap(lesson -> content.servers(lesson.id()).stream()),
+                    lessons.stream().flatMap(lesson -> content.labWithServers(lesson.id()).stream()),
                     PlainScreen.ofStandardStreams());
             return recordEach(byCluster(lessons, content), recorder, out);
         } catch (InterruptedException e) {
@@ -189,7 +189,7 @@ final class SiteCli implements Callable<Integer> {
     /** Sorts lessons with equal clusters next to each other, so that they can reuse the servers. */
     private static List<Lesson> byCluster(List<Lesson> lessons, CourseContent content) {
         List<?> clusters = lessons.stream()
-                .map(lesson -> content.servers(lesson.id()).map(lab -> lab.cluster()))
+                .map(lesson -> content.labWithServers(lesson.id()).map(lab -> lab.cluster()))
                 .toList();
         return lessons.stream()
                 .sorted(Comparator.comparingInt(lesson -> clusters.indexOf(clusters.get(lessons.indexOf(lesson)))))

@@ -114,7 +114,7 @@ class SecondReleaseDataTest {
 
         assertThat(Stream.of("shop/opening", "shop/tickets")
                         .map(LessonId::of)
-                        .flatMap(id -> new AnswerFolder(content.answers(id), content)
+                        .flatMap(id -> new AnswerFolder(content.answersFolder(id), content)
                                 .answers(content.lab(id).orElseThrow()).stream())
                         .map(recordings::replay))
                 .hasSize(6)

@@ -122,18 +122,18 @@ final class CourseCompiler {
             lab.checks();
             return Optional.of(lab);
         } catch (InvocationTargetException | ExceptionInInitializerError e) {
-            throw failed(name, Objects.requireNonNullElse(e.getCause(), e), sources);
+            throw creationFailure(name, Objects.requireNonNullElse(e.getCause(), e), sources);
         } catch (ReflectiveOperationException e) {
             throw new CourseException(
                     "%s:1: cannot create %s. Make the class public, with a public constructor without parameters."
-                            .formatted(source(name, sources), name),
+                            .formatted(sourceFileOf(name, sources), name),
                     e);
         } catch (RuntimeException | LinkageError e) {
-            throw failed(name, e, sources);
+            throw creationFailure(name, e, sources);
         }
     }
 
-    private static CourseException failed(String name, Throwable cause, List<Path> sources) {
+    private static CourseException creationFailure(String name, Throwable cause, List<Path> sources) {
         int line = Stream.of(cause.getStackTrace())
                 .filter(frame -> frame.getClassName().equals(name))
                 .mapToInt(StackTraceElement::getLineNumber)
@@ -141,11 +141,14 @@ final class CourseCompiler {
                 .orElse(1);
         return new CourseException(
                 "%s:%d: the exercise cannot be created: %s. Correct that line."
-                        .formatted(source(name, sources), line, cause.toString().replaceFirst("\\.$", "")),
+                        .formatted(
+                                sourceFileOf(name, sources),
+                                line,
+                                cause.toString().replaceFirst("\\.$", "")),
                 cause);
     }
 
-    static Path source(String className, List<Path> sources) {
+    static Path sourceFileOf(String className, List<Path> sources) {
         String file = className.substring(className.lastIndexOf('.') + 1) + ".java";
         return sources.stream()
                 .filter(source -> source.endsWith(className.replace('.', '/') + ".java"))

@@ -122,9 +122,9 @@ public final class CourseContent {
 
         LessonReader reader = new LessonReader(folderWith(id + ".md"));
         Instant modified = Instant.ofEpochMilli(reader.file(id).toFile().lastModified());
-        CachedLesson before = lessons.get(id);
-        if (before != null && before.modified().equals(modified)) {
-            return before.lesson();
+        CachedLesson cached = lessons.get(id);
+        if (cached != null && cached.modified().equals(modified)) {
+            return cached.lesson();
         }
         Lesson lesson = syllabus.withChapterText(reader.read(id), any -> true);
         lessons.put(id, new CachedLesson(lesson, modified));
@@ -180,14 +180,14 @@ public final class CourseContent {
     }
 
     /** The {@link Lab} that provides the lesson's servers: its exercise, or else the cluster that the lesson names for its run blocks. */
-    public Optional<Lab> servers(LessonId id) {
+    public Optional<Lab> labWithServers(LessonId id) {
 
         return lab(id).or(() ->
                 lesson(id).cluster().map(cluster -> new PracticeCluster(LabId.of(id.toString()), cluster)));
     }
 
     /** The folder that holds {@code TRACK/NAME} with that exercise's answers. */
-    public Path answers(LessonId id) {
+    public Path answersFolder(LessonId id) {
         return customFolder
                 .filter(own -> own.lab(id).isPresent())
                 .map(CourseFolder::root)
@@ -205,7 +205,7 @@ public final class CourseContent {
         String name = lab(id).orElse(null) instanceof Drill drill
                 ? drill.answerName("answer", drill.causes().drawnBy(seed))
                 : "answer";
-        return syllabus.showsAnswers() ? read(answers(id).resolve(id + "/" + name + ".jsh")) : Optional.empty();
+        return syllabus.showsAnswers() ? read(answersFolder(id).resolve(id + "/" + name + ".jsh")) : Optional.empty();
     }
 
     /** What {@code /edit} shows before the learner has written anything. */

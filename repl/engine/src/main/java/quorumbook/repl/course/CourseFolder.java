@@ -46,13 +46,13 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         try {
             Syllabus syllabus = Syllabus.in(root);
             List<Path> sources = sources(root, syllabus);
-            String code = digest(root, sources);
+            String sourcesDigest = digest(root, sources);
             CourseFolder course = new CourseFolder(
                     root,
                     syllabus,
                     sources,
-                    CourseCompiler.labs(sources, code, cache),
-                    Sha256.of(code + digest(root, List.of(root.resolve(Syllabus.FILE)))));
+                    CourseCompiler.labs(sources, sourcesDigest, cache),
+                    Sha256.of(sourcesDigest + digest(root, List.of(root.resolve(Syllabus.FILE)))));
             CourseLint.check(course, builtIn);
             return course;
         } catch (LessonException e) {

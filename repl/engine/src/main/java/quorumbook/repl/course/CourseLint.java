@@ -40,9 +40,9 @@ final class CourseLint {
     static void check(CourseFolder course, Path builtIn) {
         CourseLint lint = new CourseLint(course);
         Syllabus builtInSyllabus = Syllabus.in(builtIn);
-        course.labs().forEach(lab -> lint.exercise(lab, builtInSyllabus));
-        course.labs().forEach(lint::stages);
-        course.syllabus().lessons().forEach(id -> lint.lesson(id, builtIn));
+        course.labs().forEach(lab -> lint.checkExercise(lab, builtInSyllabus));
+        course.labs().forEach(lint::checkStages);
+        course.syllabus().lessons().forEach(id -> lint.checkLesson(id, builtIn));
         if (!lint.errors.isEmpty()) {
             throw new CourseException(String.join("\n", lint.errors));
         }
@@ -54,32 +54,32 @@ final class CourseLint {
     }
 
     private Path source(Lab lab) {
-        return CourseCompiler.source(lab.getClass().getName(), course.sources());
+        return CourseCompiler.sourceFileOf(lab.getClass().getName(), course.sources());
     }
 
     /**
      * Checks that a project (an exercise in several stages) lists as its stages all exercises whose id begins with the project's id. The
      * grader gives all those exercises the project's Java package.
      */
-    private void stages(Lab lab) {
+    private void checkStages(Lab lab) {
         Project.containing(lab).ifPresent(project -> {
-            Set<LabId> named = course.labs().stream()
+            Set<LabId> idsWithProjectPrefix = course.labs().stream()
                     .map(Lab::id)
                     .filter(id -> id.toString().startsWith(project.id() + "-"))
                     .collect(Collectors.toCollection(LinkedHashSet::new));
-            if (!named.equals(Set.copyOf(project.stages()))) {
+            if (!idsWithProjectPrefix.equals(Set.copyOf(project.stages()))) {
                 error(
                         source(lab),
                         lineOf(source(lab), "stageOf"),
                         "the project lists the stages %s, but the exercises named %s-… are %s; make the two agree",
                         project.stages(),
                         project.id(),
-                        named);
+                        idsWithProjectPrefix);
             }
         });
     }
 
-    private void exercise(Lab lab, Syllabus builtIn) {
+    private void checkExercise(Lab lab, Syllabus builtIn) {
         Path source = source(lab);
         if (Catalogue.find(lab.id()).isPresent()
                 && builtIn.generation(LessonId.of(lab.id().toString())) <= LAST_RESERVED_GENERATION) {
@@ -101,43 +101,43 @@ final class CourseLint {
                     "%s has no check; add one, or delete the class and write 'cluster: zookeeper' in the lesson's front matter",
                     lab.id());
         }
-        List<String> earlier = new ArrayList<>();
+        List<String> earlierCheckIds = new ArrayList<>();
         for (Check check : lab.checks()) {
-            if (earlier.contains(check.id())) {
+            if (earlierCheckIds.contains(check.id())) {
                 error(source, lineOf(source, check.id()), "two checks have the id '%s'; rename one", check.id());
             }
             check.needs()
-                    .filter(needed -> !earlier.contains(needed))
+                    .filter(needed -> !earlierCheckIds.contains(needed))
                     .ifPresent(needed -> error(
                             source,
                             lineOf(source, needed),
                             "after(\"%s\") names no earlier check; the earlier ones are %s",
                             needed,
-                            earlier));
-            earlier.add(check.id());
+                            earlierCheckIds));
+            earlierCheckIds.add(check.id());
         }
     }
 
-    private void lesson(LessonId id, Path builtIn) {
-        LessonReader own = new LessonReader(course.root());
-        if (!Files.isRegularFile(own.file(id))) {
+    private void checkLesson(LessonId id, Path builtIn) {
+        LessonReader courseReader = new LessonReader(course.root());
+        if (!Files.isRegularFile(courseReader.file(id))) {
             if (!Files.isRegularFile(new LessonReader(builtIn).file(id))) {
-                List<LessonId> near = Syllabus.in(builtIn).nearest(id.toString());
+                List<LessonId> similarIds = Syllabus.in(builtIn).nearest(id.toString());
                 error(
                         course.root().resolve(Syllabus.FILE),
                         course.syllabus().lineOf(id),
                         "there is no lesson %s; write %s, or name a built-in lesson%s",
                         id,
-                        own.file(id),
-                        near.isEmpty() ? "" : " such as " + near.get(0));
+                        courseReader.file(id),
+                        similarIds.isEmpty() ? "" : " such as " + similarIds.get(0));
             }
             return;
         }
-        Lint.ofLesson(own.file(id)).stream()
+        Lint.ofLesson(courseReader.file(id)).stream()
                 .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                 .forEach(problem -> error(
                         problem.file(), problem.line(), "%s. Try: %s", problem.description(), problem.correction()));
-        Lesson lesson = own.read(id);
+        Lesson lesson = courseReader.read(id);
         Optional<Lab> lab = course.lab(id).or(() -> Catalogue.find(LabId.of(id.toString())));
         Optional<Lab> misnamed = course.labs().stream()
                 .filter(each -> course.syllabus().lessons().stream()
@@ -185,13 +185,13 @@ final class CourseLint {
             }
         }
         for (Block block : lesson.blocks()) {
-            if (block instanceof Block.UngradedPredict shown
-                    && questions.contains(shown.question().id())) {
+            if (block instanceof Block.UngradedPredict ungraded
+                    && questions.contains(ungraded.question().id())) {
                 error(
                         lesson.source(),
                         block.line(),
                         "the exercise grades the question '%s', so the site must not reveal it; remove its options, or give it another id",
-                        shown.question().id());
+                        ungraded.question().id());
             }
         }
         for (String name : lesson.placeholders()) {

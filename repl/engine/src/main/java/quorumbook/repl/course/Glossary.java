@@ -33,7 +33,7 @@ public final class Glossary {
             "\\bINFO\\b.*?(?=\\b(?:WARN|ERROR|FATAL|[\\w.$]{1,200}(?:Exception|Error))\\b|$)";
 
     /** Matches the parts of a log line that contain a glossary term, but are not about that term. */
-    public static final Pattern FALSE_TERMS =
+    public static final Pattern IRRELEVANT_LOG_PARTS =
             Pattern.compile(String.join("|", KAFKA_LOG_FIELD, JDK_CLASS_NAME, ZOOKEEPER_RECONNECTS, INFO_TEXT));
 
     /** Matches the variable text between two fixed parts of a message. */
@@ -46,7 +46,7 @@ public final class Glossary {
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) |(?<=\\u3002)");
     private static final String SUBJECT_LABEL = "Search words for: ";
     private static final String EXCEPTION = "Exception";
-    private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
+    private static final Map<String, Pattern> COMPILED_PATTERNS = new ConcurrentHashMap<>();
     private static final List<Entry> ENTRIES =
             read("glossary.yaml").map(Glossary::entry).toList();
     private static final Map<String, Entry> BY_KEY = ENTRIES.stream()
@@ -143,16 +143,16 @@ public final class Glossary {
         Stream<String> names =
                 words(query).filter(word -> !word.matches("[A-Za-z][a-z]*")).map(Glossary::withoutPackage);
         return Stream.of(
-                        named(Stream.of(wholeName)),
+                        byName(Stream.of(wholeName)),
                         byMessage(query, Entry::messages),
-                        named(names),
+                        byName(names),
                         byMessage(query, Entry::symptoms))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }
 
-    private static List<Entry> named(Stream<String> names) {
+    private static List<Entry> byName(Stream<String> names) {
         return names.flatMap(name -> Stream.ofNullable(BY_KEY.get(key(name))))
                 .distinct()
                 .toList();
@@ -162,14 +162,14 @@ public final class Glossary {
     private static List<Entry> byMessage(String text, Function<Entry, List<String>> messages) {
         String normalized = lettersAndDigits(text);
         return ENTRIES.stream()
-                .filter(entry -> lastEnd(messages.apply(entry), normalized) > 0)
-                .sorted(Comparator.comparingInt(entry -> -lastEnd(messages.apply(entry), normalized)))
+                .filter(entry -> endOfLastMatch(messages.apply(entry), normalized) > 0)
+                .sorted(Comparator.comparingInt(entry -> -endOfLastMatch(messages.apply(entry), normalized)))
                 .toList();
     }
 
-    private static int lastEnd(List<String> messages, String normalized) {
+    private static int endOfLastMatch(List<String> messages, String normalized) {
         return messages.stream()
-                .map(message -> COMPILED.computeIfAbsent(message, Pattern::compile))
+                .map(message -> COMPILED_PATTERNS.computeIfAbsent(message, Pattern::compile))
                 .flatMap(message -> message.matcher(normalized).results())
                 .mapToInt(MatchResult::end)
                 .max()
@@ -199,7 +199,7 @@ public final class Glossary {
                 .filter(word -> !word.startsWith("java."))
                 .map(Glossary::withoutPackage)
                 .toList();
-        Stream<Entry> byName = named(names.stream()).stream()
+        Stream<Entry> byName = byName(names.stream()).stream()
                 .filter(entry -> entry.errorAmong(names).isPresent());
         return Stream.concat(byMessage(output, Entry::messages).stream(), byName)
                 .distinct()
@@ -209,7 +209,9 @@ public final class Glossary {
     }
 
     private static Stream<String> words(String text) {
-        return WORD.matcher(FALSE_TERMS.matcher(text).replaceAll(" ")).results().map(MatchResult::group);
+        return WORD.matcher(IRRELEVANT_LOG_PARTS.matcher(text).replaceAll(" "))
+                .results()
+                .map(MatchResult::group);
     }
 
     private static String withoutPackage(String word) {
@@ -236,13 +238,13 @@ public final class Glossary {
 
     private static Entry entry(Map<?, ?> fields) {
         List<String> terms = strings(fields, "terms");
-        Stream<String> ofKafka = Stream.of(Errors.values())
+        Stream<String> kafkaMessages = Stream.of(Errors.values())
                 .filter(error -> error != Errors.NONE
                         && terms.contains(error.exception().getClass().getSimpleName()))
                 .flatMap(error -> Stream.of(error.name(), error.message()));
         return new Entry(
                 terms,
-                Stream.concat(strings(fields, "messages").stream(), ofKafka)
+                Stream.concat(strings(fields, "messages").stream(), kafkaMessages)
                         .map(Glossary::pattern)
                         .toList(),
                 strings(fields, "symptoms").stream().map(Glossary::pattern).toList(),

@@ -39,7 +39,7 @@ public final class UnmatchedHeadlines {
     private record Declaration(Path source, long line, String expectation) {}
 
     private final List<Declaration> declarations = new ArrayList<>();
-    private final Set<String> otherTexts = new HashSet<>();
+    private final Set<String> otherLiterals = new HashSet<>();
 
     private UnmatchedHeadlines() {}
 
@@ -62,7 +62,7 @@ public final class UnmatchedHeadlines {
         }
         // Skip the texts that contain "…", because the kit builds those at run time.
         declarations.removeIf(each ->
-                otherTexts.contains(each.expectation()) || each.expectation().contains("…"));
+                otherLiterals.contains(each.expectation()) || each.expectation().contains("…"));
         String kit = declarations.isEmpty() ? "" : classFilesOfKit();
         List<Declaration> unmatched = new ArrayList<>();
         for (Declaration each : declarations) {
@@ -80,11 +80,11 @@ public final class UnmatchedHeadlines {
             @Override
             public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
                 String text = String.valueOf(literal.getValue());
-                if (selectsSentence(getCurrentPath())) {
+                if (isExpectationArgument(getCurrentPath())) {
                     long start = Trees.instance(task).getSourcePositions().getStartPosition(unit, literal);
                     declarations.add(new Declaration(source, unit.getLineMap().getLineNumber(start), text));
                 } else {
-                    otherTexts.add(text);
+                    otherLiterals.add(text);
                 }
                 return null;
             }
@@ -92,7 +92,7 @@ public final class UnmatchedHeadlines {
     }
 
     /** Whether the literal is the expectation in a call of {@code onFailure} or {@code promise}, that is, the argument before the last. */
-    private static boolean selectsSentence(TreePath literal) {
+    private static boolean isExpectationArgument(TreePath literal) {
         return literal.getParentPath().getLeaf() instanceof MethodInvocationTree call
                 && call.getMethodSelect() instanceof MemberSelectTree method
                 && Set.of("onFailure", "promise")

@@ -20,11 +20,11 @@ public final class UnsupportedImports {
         for (Path source : course.sources()) {
             List<String> lines = lines(source);
             for (int index = 0; index < lines.size(); index++) {
-                Matcher found = INTERNAL.matcher(lines.get(index));
-                if (found.find()) {
+                Matcher internalImport = INTERNAL.matcher(lines.get(index));
+                if (internalImport.find()) {
                     warnings.add(
                             "%s:%d: %s may change in a later release. Use only the packages in the kit's Javadoc; see docs/authoring/kit.md."
-                                    .formatted(source, index + 1, found.group(1)));
+                                    .formatted(source, index + 1, internalImport.group(1)));
                 }
             }
         }

@@ -49,7 +49,7 @@ public final class LessonNavigator {
         this.seeds = seeds;
         this.current = new OpenLesson(
                 content.lesson(content.syllabus().first()), Optional.empty(), 0, 0, host, data, () -> {});
-        host.setNextLab(() -> nearestOnPath(content.syllabus()::next).flatMap(content::servers));
+        host.setNextLab(() -> nearestOnPath(content.syllabus()::next).flatMap(content::labWithServers));
     }
 
     OpenLesson current() {
@@ -286,7 +286,7 @@ public final class LessonNavigator {
 
     private OpenLesson create(LessonId id, long seed, int step) {
         Lesson lesson = followsCorePath() ? content.lessonOnCorePath(id) : content.lesson(id);
-        return new OpenLesson(lesson, content.servers(id), seed, step, host, data, this::endSuspended);
+        return new OpenLesson(lesson, content.labWithServers(id), seed, step, host, data, this::endSuspended);
     }
 
     private Page show(OpenLesson lesson) {

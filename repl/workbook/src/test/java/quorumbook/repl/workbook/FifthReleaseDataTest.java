@@ -73,7 +73,7 @@ class FifthReleaseDataTest {
 
     @Test
     void theRecordingsOfAWalkAreJudgedAsDeclared() {
-        assertThat(new AnswerFolder(content.answers(RETRY), content)
+        assertThat(new AnswerFolder(content.answersFolder(RETRY), content)
                         .answers(content.lab(RETRY).orElseThrow()))
                 .hasSize(3)
                 .map(Recordings.of(content.customFolder())::replay)

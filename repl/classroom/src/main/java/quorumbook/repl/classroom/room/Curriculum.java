@@ -74,7 +74,7 @@ public record Curriculum(Map<String, String> lessons, List<Exercise> exercises, 
                                     Duration.ofMinutes(entry.minutes().orElse(DEFAULT_MINUTES)),
                                     claims(lab),
                                     new LinkedHashMap<>(lab.questions()),
-                                    answers.computeIfAbsent(content.answers(id), Curriculum::mistakesIn)
+                                    answers.computeIfAbsent(content.answersFolder(id), Curriculum::mistakesIn)
                                             .map(known -> known.byDigest(id.toString()))
                                             .orElse(Map.of()),
                                     content.lesson(id).questions())));

@@ -49,7 +49,7 @@ public record RecordedCase(Curriculum.Exercise exercise, Mistake mistake, boolea
     }
 
     private static Answer answer(CourseContent content, LessonId exercise, String name) {
-        return new AnswerFolder(content.answers(exercise), content)
+        return new AnswerFolder(content.answersFolder(exercise), content)
                 .answers(content.lab(exercise).orElseThrow()).stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()

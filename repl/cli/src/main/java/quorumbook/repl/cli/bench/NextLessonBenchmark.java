@@ -66,7 +66,7 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     }
 
     private Map<String, Double> measure(Path home) throws IOException, InterruptedException, TimeoutException {
-        Answer answer = new AnswerFolder(content.answers(SOLVED_EXERCISE), content)
+        Answer answer = new AnswerFolder(content.answersFolder(SOLVED_EXERCISE), content)
                 .answers(content.lab(SOLVED_EXERCISE).orElseThrow())
                 .get(0);
         try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {

@@ -102,7 +102,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         for (int index = 0; index < programs.size(); index++) {
             Lab lab = programs.get(index);
             List<Answer> answers =
-                    new AnswerFolder(content.answers(LessonId.of(lab.id().toString())), content).answers(lab);
+                    new AnswerFolder(content.answersFolder(LessonId.of(lab.id().toString())), content).answers(lab);
             List<Answer> wrong = answers.stream()
                     .filter(each -> each.caughtBy().isPresent() && !each.failsOnlyExtended())
                     .toList();

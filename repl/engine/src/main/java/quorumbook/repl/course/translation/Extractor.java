@@ -121,7 +121,7 @@ public final class Extractor {
         for (Syllabus.Entry entry : content.syllabus().corePath()) {
             LessonId id = entry.id();
             if (content.lesson(id).source().startsWith(root) && content.lab(id).isPresent()) {
-                extractor.addWrongAnswers(content.answers(id).resolve(id + "/wrong"));
+                extractor.addWrongAnswers(content.answersFolder(id).resolve(id + "/wrong"));
             }
         }
         return extractor.catalogues;

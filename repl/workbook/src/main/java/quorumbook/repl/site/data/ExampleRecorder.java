@@ -69,7 +69,8 @@ public final class ExampleRecorder implements AutoCloseable {
         OutputScreen screen = new OutputScreen();
         SessionHost host = new SessionHost(
                 resources::clusters, Interpreters.of(app, resources, screen), screen, content.answerWords());
-        AttemptSession session = new AttemptSession(host, content.servers(lesson.id()), SEED, SessionListener.NONE);
+        AttemptSession session =
+                new AttemptSession(host, content.labWithServers(lesson.id()), SEED, SessionListener.NONE);
         try (host) {
             try {
                 if (session.hasLab()) {

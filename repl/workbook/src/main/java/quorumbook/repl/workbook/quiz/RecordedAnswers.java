@@ -23,7 +23,7 @@ public record RecordedAnswers(List<Answer> all) {
 
     /** @throws quorumbook.repl.proof.ProofException if a file is not a valid answer */
     public static RecordedAnswers of(CourseContent content, LessonId lesson) {
-        AnswerFolder folder = new AnswerFolder(content.answers(lesson), content);
+        AnswerFolder folder = new AnswerFolder(content.answersFolder(lesson), content);
         Optional<Lab> installed = content.lab(lesson).filter(lab -> Files.isDirectory(folder.folder(lab)));
         return new RecordedAnswers(installed.map(folder::answers).orElse(List.of()));
     }

@@ -87,7 +87,9 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
                                 each.lessons().stream().map(LessonId::toString).toList()))
                         .toList(),
                 new Patterns(
-                        ErrorText.PATTERN.pattern(), QueryParser.ERROR_NAME.pattern(), Glossary.FALSE_TERMS.pattern()));
+                        ErrorText.PATTERN.pattern(),
+                        QueryParser.ERROR_NAME.pattern(),
+                        Glossary.IRRELEVANT_LOG_PARTS.pattern()));
     }
 
     private static Document document(Lesson english, List<CommonQuestions.Entry> questions, Translator language) {
