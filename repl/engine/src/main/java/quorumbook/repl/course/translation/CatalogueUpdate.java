@@ -30,10 +30,10 @@ public final class CatalogueUpdate {
     private static final double MIN_SIMILARITY = 0.6;
     private static final int MAX_MISSING_LISTED = 20;
 
-    private final Map<Path, Catalog> merged = new TreeMap<>();
+    private final Map<Path, Catalog> mergedCatalogues = new TreeMap<>();
     private final List<Finding> findings = new ArrayList<>();
     private final Map<MessageHashKey, Message> translations = new HashMap<>();
-    private final Set<MessageHashKey> wanted = new HashSet<>();
+    private final Set<MessageHashKey> currentKeys = new HashSet<>();
 
     public enum Kind {
         MISSING,
@@ -50,10 +50,11 @@ public final class CatalogueUpdate {
      * @param folder named after its language; it need not exist
      */
     public CatalogueUpdate(Path folder, Map<String, List<SourceText>> english) {
-        Map<Path, Catalog> before = new TreeMap<>();
-        PoFiles.in(folder).forEach(file -> before.put(file, PoFiles.read(file)));
-        before.values()
-                .forEach(catalogue -> translated(catalogue)
+        Map<Path, Catalog> oldCatalogues = new TreeMap<>();
+        PoFiles.in(folder).forEach(file -> oldCatalogues.put(file, PoFiles.read(file)));
+        oldCatalogues
+                .values()
+                .forEach(catalogue -> translatedEntries(catalogue)
                         .forEach(entry -> translations.merge(
                                 new MessageHashKey(entry),
                                 entry,
@@ -62,47 +63,47 @@ public final class CatalogueUpdate {
         english.forEach((name, texts) -> {
             Path file = folder.resolve(name + ".po");
             entries.put(file, texts.stream().map(CatalogueUpdate::entry).toList());
-            before.putIfAbsent(file, new Catalog());
+            oldCatalogues.putIfAbsent(file, new Catalog());
         });
-        entries.values().forEach(each -> each.forEach(entry -> wanted.add(new MessageHashKey(entry))));
-        before.forEach((file, old) -> {
+        entries.values().forEach(each -> each.forEach(entry -> currentKeys.add(new MessageHashKey(entry))));
+        oldCatalogues.forEach((file, old) -> {
             Catalog catalogue = new Catalog();
             catalogue.addMessage(Objects.requireNonNullElse(
                     old.locateHeader(), header(folder.getFileName().toString())));
             merge(file, old, entries.getOrDefault(file, List.of())).forEach(catalogue::addMessage);
-            merged.put(file, catalogue);
+            mergedCatalogues.put(file, catalogue);
         });
     }
 
     private List<Message> merge(Path file, Catalog old, List<Message> entries) {
-        List<Message> unused = new ArrayList<>(translated(old));
-        unused.removeIf(entry -> wanted.contains(new MessageHashKey(entry)));
+        List<Message> unusedTranslations = new ArrayList<>(translatedEntries(old));
+        unusedTranslations.removeIf(entry -> currentKeys.contains(new MessageHashKey(entry)));
         for (Message entry : entries) {
             Optional.ofNullable(translations.get(new MessageHashKey(entry)))
-                    .or(() -> nearest(entry, unused))
-                    .ifPresent(known -> {
-                        copy(known, entry);
-                        unused.remove(known);
+                    .or(() -> nearest(entry, unusedTranslations))
+                    .ifPresent(oldEntry -> {
+                        copyTranslation(oldEntry, entry);
+                        unusedTranslations.remove(oldEntry);
                     });
-            inspect(file, entry);
+            recordFinding(file, entry);
         }
-        unused.forEach(entry -> {
+        unusedTranslations.forEach(entry -> {
             entry.markObsolete();
             entry.setPrevMsgid(null);
         });
-        return Stream.concat(entries.stream(), unused.stream()).toList();
+        return Stream.concat(entries.stream(), unusedTranslations.stream()).toList();
     }
 
-    private static void copy(Message known, Message entry) {
-        entry.setMsgstr(known.getMsgstr());
-        known.getComments().forEach(entry::addComment);
-        if (known.isFuzzy() || !known.getMsgid().equals(entry.getMsgid())) {
+    private static void copyTranslation(Message oldEntry, Message entry) {
+        entry.setMsgstr(oldEntry.getMsgstr());
+        oldEntry.getComments().forEach(entry::addComment);
+        if (oldEntry.isFuzzy() || !oldEntry.getMsgid().equals(entry.getMsgid())) {
             entry.markFuzzy();
-            entry.setPrevMsgid(known.isFuzzy() ? known.getPrevMsgid() : known.getMsgid());
+            entry.setPrevMsgid(oldEntry.isFuzzy() ? oldEntry.getPrevMsgid() : oldEntry.getMsgid());
         }
     }
 
-    private void inspect(Path file, Message entry) {
+    private void recordFinding(Path file, Message entry) {
         if (!PoFiles.hasTranslation(entry) || entry.isFuzzy()) {
             findings.add(new Finding(file, entry.isFuzzy() ? Kind.OUTDATED : Kind.MISSING, entry.getMsgid(), ""));
         } else {
@@ -111,8 +112,8 @@ public final class CatalogueUpdate {
         }
     }
 
-    private static Optional<Message> nearest(Message entry, List<Message> unused) {
-        return unused.stream()
+    private static Optional<Message> nearest(Message entry, List<Message> unusedTranslations) {
+        return unusedTranslations.stream()
                 .max(Comparator.comparingDouble(old -> similarity(old, entry)))
                 .filter(old -> similarity(old, entry) >= MIN_SIMILARITY);
     }
@@ -124,7 +125,7 @@ public final class CatalogueUpdate {
         return 2.0 * words.stream().filter(others::contains).count() / (words.size() + others.size());
     }
 
-    private static List<Message> translated(Catalog catalogue) {
+    private static List<Message> translatedEntries(Catalog catalogue) {
         return StreamSupport.stream(catalogue.spliterator(), false)
                 .filter(PoFiles::hasTranslation)
                 .toList();
@@ -183,15 +184,15 @@ public final class CatalogueUpdate {
                         .collect(Collectors.joining())
                 + "%d texts: %d translated, %d missing, %d outdated, %d invalid.\n"
                         .formatted(
-                                wanted.size(),
-                                wanted.size() - findings.size(),
+                                currentKeys.size(),
+                                currentKeys.size() - findings.size(),
                                 findings(Kind.MISSING).size(),
                                 findings(Kind.OUTDATED).size(),
                                 findings(Kind.INVALID).size());
     }
 
     public void write() throws IOException {
-        for (Map.Entry<Path, Catalog> each : merged.entrySet()) {
+        for (Map.Entry<Path, Catalog> each : mergedCatalogues.entrySet()) {
             PoFiles.write(each.getKey(), each.getValue());
         }
     }

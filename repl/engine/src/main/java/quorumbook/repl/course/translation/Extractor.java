@@ -90,7 +90,7 @@ public final class Extractor {
     private static final List<String> COMMON_ANSWERS = List.of("yes", "no", "none", "seconds", "milliseconds");
 
     private final Map<String, List<SourceText>> catalogues = new LinkedHashMap<>();
-    private final Set<Map.Entry<String, Boolean>> seen = new HashSet<>();
+    private final Set<Map.Entry<String, Boolean>> addedTexts = new HashSet<>();
 
     private record Area(String name, Pattern paths) {
         Area(String name, String paths) {
@@ -104,20 +104,20 @@ public final class Extractor {
     public static Map<String, List<SourceText>> extract(CourseContent content, Path home) throws IOException {
         Extractor extractor = new Extractor();
         if (content.customFolder().isEmpty()) {
-            extractor.addProgram(home);
+            extractor.addQuorumbookMessages(home);
         }
         extractor.addSyllabus(content.syllabus());
         Path root = content.customFolder().map(CourseFolder::root).orElse(home);
-        Map<Path, List<SourceText>> java = JavaTexts.in(
+        Map<Path, List<SourceText>> textsByJavaFile = JavaTexts.in(
                 content.customFolder().isPresent()
                         ? content.customFolder().get().sources()
                         : files(home.resolve(EXERCISES + "zookeeper"), home.resolve(EXERCISES + "kafka")));
         for (LessonId id : content.syllabus().lessons()) {
             if (content.lesson(id).source().startsWith(root)) {
-                extractor.addLesson(content, id, java);
+                extractor.addLesson(content, id, textsByJavaFile);
             }
         }
-        java.values().forEach(texts -> extractor.add("messages/exercises", texts));
+        textsByJavaFile.values().forEach(texts -> extractor.add("messages/exercises", texts));
         for (Syllabus.Entry entry : content.syllabus().corePath()) {
             LessonId id = entry.id();
             if (content.lesson(id).source().startsWith(root) && content.lab(id).isPresent()) {
@@ -133,7 +133,7 @@ public final class Extractor {
             return;
         }
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : ending(files.sorted().toList(), ".jsh")) {
+            for (Path file : withExtension(files.sorted().toList(), ".jsh")) {
                 String description = AnswerComment.description(SavedText.read(file));
                 add(
                         "messages/wrong-answers",
@@ -156,7 +156,7 @@ public final class Extractor {
                 .forEach(text -> Paragraphs.ofMarkdown(text, collector("syllabus", Syllabus.FILE)));
     }
 
-    private void addLesson(CourseContent content, LessonId id, Map<Path, List<SourceText>> java) {
+    private void addLesson(CourseContent content, LessonId id, Map<Path, List<SourceText>> textsByJavaFile) {
         String name = id.toString();
         Paragraphs.ofLesson(content.lesson(id), collector(name, ""));
         content.starter(id)
@@ -168,7 +168,7 @@ public final class Extractor {
                 .ifPresent(script -> Paragraphs.ofComments(script, collector(name, "a caption of the recorded run")));
         content.lab(id)
                 .map(lab -> lab.getClass().getPackageName().replace('.', '/'))
-                .ifPresent(folder -> java.forEach((file, texts) -> {
+                .ifPresent(folder -> textsByJavaFile.forEach((file, texts) -> {
                     if (file.resolveSibling("").endsWith(folder)) {
                         add(name, texts);
                     }
@@ -182,7 +182,7 @@ public final class Extractor {
                 .forEach(text -> add(name, List.of(new SourceText(text, false, "a question"))));
     }
 
-    private void addProgram(Path home) throws IOException {
+    private void addQuorumbookMessages(Path home) throws IOException {
         if (!Files.isDirectory(home.resolve(EXERCISES))) {
             throw new TranslationException(
                     "Translating the built-in course needs a checkout of the project. For your own course, add --course DIR.");
@@ -229,25 +229,25 @@ public final class Extractor {
     }
 
     private void addAreas(Path home) throws IOException {
-        List<Path> left = files(home.resolve("lessons/" + SOURCES));
+        List<Path> unassignedFiles = files(home.resolve("lessons/" + SOURCES));
         for (String parent : List.of("labs", "repl")) {
             try (Stream<Path> modules = Files.list(home.resolve(parent))) {
-                left.addAll(files(modules.map(module -> module.resolve(SOURCES))
+                unassignedFiles.addAll(files(modules.map(module -> module.resolve(SOURCES))
                         .filter(Files::isDirectory)
                         .toArray(Path[]::new)));
             }
         }
-        left.sort(Comparator.comparing(Extractor::pathInModule));
+        unassignedFiles.sort(Comparator.comparing(Extractor::pathInModule));
         for (Area area : AREAS) {
-            List<Path> files = left.stream()
+            List<Path> files = unassignedFiles.stream()
                     .filter(file -> area.paths().matcher(pathInModule(file)).matches())
                     .toList();
-            left.removeAll(files);
-            JavaTexts.in(ending(files, ".java")).values().forEach(texts -> add(area.name(), texts));
-            for (Path file : ending(files, ".md")) {
+            unassignedFiles.removeAll(files);
+            JavaTexts.in(withExtension(files, ".java")).values().forEach(texts -> add(area.name(), texts));
+            for (Path file : withExtension(files, ".md")) {
                 Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
             }
-            for (Path file : ending(files, ".txt")) {
+            for (Path file : withExtension(files, ".txt")) {
                 if (file.endsWith("README.txt")) {
                     Paragraphs.ofMarkdown(Files.readString(file), collector(area.name(), ""));
                 } else if (file.endsWith("pom.txt")) {
@@ -256,7 +256,7 @@ public final class Extractor {
                     Paragraphs.ofProjectClass(Files.readString(file), collector(area.name(), "keep each @name@"));
                 }
             }
-            for (Path file : ending(files, ".jte")) {
+            for (Path file : withExtension(files, ".jte")) {
                 add(
                         area.name(),
                         IN_TEMPLATE
@@ -288,13 +288,13 @@ public final class Extractor {
 
     private void add(String catalogue, List<SourceText> texts) {
         for (SourceText text : texts) {
-            if (text.needsTranslation() && seen.add(Map.entry(text.english(), text.isAnswer()))) {
+            if (text.needsTranslation() && addedTexts.add(Map.entry(text.english(), text.isAnswer()))) {
                 catalogues.computeIfAbsent(catalogue, any -> new ArrayList<>()).add(text);
             }
         }
     }
 
-    private static List<Path> ending(List<Path> files, String extension) {
+    private static List<Path> withExtension(List<Path> files, String extension) {
         return files.stream()
                 .filter(file -> file.toString().endsWith(extension))
                 .toList();
@@ -307,7 +307,7 @@ public final class Extractor {
                 files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(java|jte|md|txt)"))
                         // Skip these files: their strings are patterns for the servers' logs, not messages.
                         .filter(file -> !file.endsWith("ElectionLog.java") && !file.endsWith("ServerLogReader.java"))
-                        .sorted(Comparator.comparing(Extractor::portable))
+                        .sorted(Comparator.comparing(Extractor::withForwardSlashes))
                         .forEach(all::add);
             }
         }
@@ -315,11 +315,11 @@ public final class Extractor {
     }
 
     private static String pathInModule(Path file) {
-        String path = portable(file);
+        String path = withForwardSlashes(file);
         return path.substring(path.lastIndexOf(SOURCES) + SOURCES.length());
     }
 
-    private static String portable(Path path) {
+    private static String withForwardSlashes(Path path) {
         return path.toString().replace('\\', '/');
     }
 }

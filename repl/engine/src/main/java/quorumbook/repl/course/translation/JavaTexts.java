@@ -41,13 +41,13 @@ import org.jspecify.annotations.Nullable;
  * heuristics, because exercises pass texts such as a check's claim as plain literals, with no marker for translation.
  */
 final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
-    private static final Pattern TAKES_TEXT = Pattern.compile(
+    private static final Pattern CALLEE_WITH_DISPLAYED_TEXT = Pattern.compile(
             "(Message|Texts|Sentence)\\.of|Texts\\.join(ing)?|Span\\.(?!code)\\w+|(.*\\.)?(table|actual|expected|busy)");
-    private static final Pattern TAKES_NO_TEXT = Pattern.compile(
+    private static final Pattern CALLEE_WITHOUT_DISPLAYED_TEXT = Pattern.compile(
             "(Pattern|LOG|LOGGER|log|DaemonThreads|DateTimeFormatter)\\.\\w+|Thread|MarkerLine|AssertionError|String\\.format"
                     + "|(Unexpected\\.)?log(FailedPoll)?"
                     + "|.*\\.(matches|replace|replaceAll|replaceFirst|split|equals|contains|startsWith|endsWith|indexOf|append|warn|debug|pause\\w*)");
-    private static final Pattern NAMES_A_NOTE = Pattern.compile("Note(\\.\\w+|<>)|Measurement\\.note");
+    private static final Pattern NOTE_FACTORY_CALLEE = Pattern.compile("Note(\\.\\w+|<>)|Measurement\\.note");
     private static final Pattern PHRASE = Pattern.compile("(?:^|[ (])[A-Za-z][a-z']+[,.:;?!)]*(?: |$)| <[a-z]+>$");
     private static final Pattern CODE = Pattern.compile(
             "(?s)(zk |kafka-|import |void (?!.* and )|-|//).*(?<![a-z]\\.)|/\\w+( (\\{\\d}|--\\S+|[A-Z\\[]\\S*))*|.*(\\\\[sdwb]|%[sd]|\\);).*");
@@ -56,7 +56,7 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
             "(?s)(\\(*|.*new )(java|org)\\.\\w+\\..*[)>;]\\s*|(class|record|int|var) \\w+.*[{};]\\s*|(trap|echo) '.*|\\{ .*|\\w+\\(\"\\{0}\".*\\)");
     private static final Pattern LOG_PATTERN = Pattern.compile(" \\{}(?:[ :,]|$)|%(?:msg|level|logger|n\\b)");
     private static final Pattern ANSWER_WORD = Pattern.compile("[a-z]+(-[a-z]+)*");
-    private static final int MAX_NOTE = 160;
+    private static final int MAX_NOTE_LENGTH = 160;
 
     private final String file;
     private final List<SourceText> texts = new ArrayList<>();
@@ -69,29 +69,30 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     static Map<Path, List<SourceText>> in(List<Path> sources) throws IOException {
-        Map<Path, List<SourceText>> found = new LinkedHashMap<>();
+        Map<Path, List<SourceText>> textsByFile = new LinkedHashMap<>();
         if (sources.isEmpty()) {
-            return found;
+            return textsByFile;
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             // Remember the original paths, because javac resolves symbolic links and the caller looks up the paths that
             // it passed.
-            Map<JavaFileObject, Path> given = new LinkedHashMap<>();
-            sources.forEach(source -> files.getJavaFileObjects(source).forEach(file -> given.put(file, source)));
-            JavacTask task =
-                    (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, given.keySet());
+            Map<JavaFileObject, Path> originalPaths = new LinkedHashMap<>();
+            sources.forEach(
+                    source -> files.getJavaFileObjects(source).forEach(file -> originalPaths.put(file, source)));
+            JavacTask task = (JavacTask)
+                    compiler.getTask(null, files, null, List.of("-proc:none"), null, originalPaths.keySet());
             Iterable<? extends CompilationUnitTree> units = task.parse();
             Map<String, String> constants = new HashMap<>();
             units.forEach(unit -> addConstants(unit, constants));
             for (CompilationUnitTree unit : units) {
-                Path path = Objects.requireNonNull(given.get(unit.getSourceFile()));
+                Path path = Objects.requireNonNull(originalPaths.get(unit.getSourceFile()));
                 JavaTexts scanner = new JavaTexts(path.getFileName().toString(), constants);
                 scanner.scan(unit, null);
-                found.put(path, scanner.texts);
+                textsByFile.put(path, scanner.texts);
             }
         }
-        return found;
+        return textsByFile;
     }
 
     /** Adds the string fields of the file's top-level classes to {@code constants}, by their qualified names. */
@@ -138,14 +139,14 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
             while (forwardsValue(value.getParentPath().getLeaf())) {
                 value = value.getParentPath();
             }
-            if (isText(text, value)) {
+            if (isTranslatable(text, value)) {
                 // Note.of appends its argument to a text that ends with a space, so such a text needs a placeholder.
-                boolean takesSubject = text.endsWith(" ")
-                        && NAMES_A_NOTE
+                boolean needsPlaceholder = text.endsWith(" ")
+                        && NOTE_FACTORY_CALLEE
                                 .matcher(callee(value.getParentPath().getLeaf()))
                                 .matches();
                 texts.add(new SourceText(
-                        takesSubject ? text + "{0}" : text, false, note(literal, value.getParentPath())));
+                        needsPlaceholder ? text + "{0}" : text, false, note(literal, value.getParentPath())));
             }
             addAnswerWords(text, value);
         }
@@ -161,19 +162,19 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 || callee(tree).equals("List.of");
     }
 
-    private static boolean isText(String text, TreePath value) {
-        Tree user = value.getParentPath().getLeaf();
-        if (user instanceof BinaryTree
-                || user instanceof MemberSelectTree
+    private static boolean isTranslatable(String text, TreePath value) {
+        Tree parent = value.getParentPath().getLeaf();
+        if (parent instanceof BinaryTree
+                || parent instanceof MemberSelectTree
                 || REGEX.matcher(text).find()
                 || SNIPPET.matcher(text).matches()
                 || LOG_PATTERN.matcher(text).find()
-                || TAKES_NO_TEXT.matcher(callee(user)).matches()) {
+                || CALLEE_WITHOUT_DISPLAYED_TEXT.matcher(callee(parent)).matches()) {
             return false;
         }
-        boolean isMarked =
-                isFirstArgument(value) && TAKES_TEXT.matcher(callee(user)).matches();
-        if (isMarked && !text.matches("(?s)(/|zk |kafka-).*")) {
+        boolean isPassedForDisplay = isFirstArgument(value)
+                && CALLEE_WITH_DISPLAYED_TEXT.matcher(callee(parent)).matches();
+        if (isPassedForDisplay && !text.matches("(?s)(/|zk |kafka-).*")) {
             return true;
         }
         return text.contains(" ")
@@ -210,14 +211,14 @@ final class JavaTexts extends TreePathScanner<@Nullable Void, @Nullable Void> {
      * The note for the translator: the call that takes the literal, with its arguments. For a {@code Span} (styled text) the note shows the
      * enclosing call, because a span may be only part of a sentence.
      */
-    private String note(LiteralTree literal, TreePath user) {
-        Tree shown = (callee(user.getLeaf()).startsWith("Span.") ? user.getParentPath() : user).getLeaf();
-        if (!(shown instanceof MethodInvocationTree call)) {
+    private String note(LiteralTree literal, TreePath parent) {
+        Tree treeForNote = (callee(parent.getLeaf()).startsWith("Span.") ? parent.getParentPath() : parent).getLeaf();
+        if (!(treeForNote instanceof MethodInvocationTree call)) {
             return file;
         }
         String arguments =
                 call.getArguments().toString().replace(literal.toString(), "_").replace("Span.", "");
         String note = "%s: %s(%s)".formatted(file, callee(call), arguments).replaceAll("\\s+", " ");
-        return note.substring(0, Math.min(note.length(), MAX_NOTE)).strip();
+        return note.substring(0, Math.min(note.length(), MAX_NOTE_LENGTH)).strip();
     }
 }

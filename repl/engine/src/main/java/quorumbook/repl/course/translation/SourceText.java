@@ -9,18 +9,19 @@ import java.util.regex.Pattern;
  * @param note what a translator should know: where the text is used, and what its arguments are
  */
 public record SourceText(String english, boolean isAnswer, String note) {
-    private static final Pattern NO_PROSE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
+    private static final Pattern CODE_OR_VARIABLE = Pattern.compile("`[^`]*`|\\$\\{[\\w-]+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
     /** Matches a template with only placeholders and a full stop or semicolon. It is translated, as punctuation differs by language. */
-    private static final Pattern PUNCTUATED = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
+    private static final Pattern PLACEHOLDERS_WITH_PUNCTUATION = Pattern.compile("(\\{\\d} ?)*[.;]( ?\\{\\d})*");
 
     public SourceText {
         english = english.strip();
     }
 
     boolean needsTranslation() {
-        return PUNCTUATED.matcher(english).matches()
-                || WORD.matcher(NO_PROSE.matcher(english).replaceAll("")).find();
+        return PLACEHOLDERS_WITH_PUNCTUATION.matcher(english).matches()
+                || WORD.matcher(CODE_OR_VARIABLE.matcher(english).replaceAll(""))
+                        .find();
     }
 }

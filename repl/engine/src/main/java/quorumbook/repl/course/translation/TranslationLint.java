@@ -18,7 +18,7 @@ final class TranslationLint {
             return Optional.of("The translation must have the placeholders %s, but has %s."
                     .formatted(PoFiles.placeholders(english), PoFiles.placeholders(translation)));
         }
-        if (english.startsWith("|") && bars(english) != bars(translation)) {
+        if (english.startsWith("|") && countPipes(english) != countPipes(translation)) {
             return Optional.of("The translation must have as many table cells.");
         }
         if (showsAsterisks(translation) && !showsAsterisks(english)) {
@@ -38,7 +38,7 @@ final class TranslationLint {
         return text.replaceAll(" <[\\p{L} ]+>", " <>");
     }
 
-    private static long bars(String row) {
+    private static long countPipes(String row) {
         return row.chars().filter(each -> each == '|').count();
     }
 
