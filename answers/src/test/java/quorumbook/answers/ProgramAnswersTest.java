@@ -47,7 +47,7 @@ final class ProgramAnswersTest {
 
     private static void assertCompiles(Answer answer) {
         ProgramCompiler compiler = COMPILERS.of(
-                Connections.ofShape(answer.lab().cluster()),
+                Connections.placeholdersFor(answer.lab().cluster()),
                 RequiredMethods.of(answer.lab()),
                 RequiredMethods.ofAllChecks(answer.lab()));
 

@@ -179,7 +179,7 @@ public final class Interpreters implements AutoCloseable {
     /** A compiler that finds the errors in a program for that exercise. It runs in this JVM, so it is not for untrusted code. */
     public ProgramCompiler compiler(Lab lab) {
         return compilers.of(
-                Connections.ofShape(lab.cluster()), RequiredMethods.of(lab), RequiredMethods.ofAllChecks(lab));
+                Connections.placeholdersFor(lab.cluster()), RequiredMethods.of(lab), RequiredMethods.ofAllChecks(lab));
     }
 
     /**
@@ -188,8 +188,8 @@ public final class Interpreters implements AutoCloseable {
      * @param text the program with the helper code that it uses, as in a submission
      */
     public DeclaredProgram declareProgram(Lab lab, String fileName, String text) {
-        ProgramDraft draft =
-                new ProgramDraft(fileName, text, RequiredMethods.ofAllChecks(lab), Connections.ofShape(lab.cluster()));
+        ProgramDraft draft = new ProgramDraft(
+                fileName, text, RequiredMethods.ofAllChecks(lab), Connections.placeholdersFor(lab.cluster()));
         return whileRunningJava(() -> openJava().declareProgram(draft));
     }
 

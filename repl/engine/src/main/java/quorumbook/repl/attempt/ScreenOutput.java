@@ -71,7 +71,7 @@ final class ScreenOutput implements Output {
     }
 
     @Override
-    public Optional<String> line(String prompt) {
+    public Optional<String> readLine(String prompt) {
         Optional<String> line = screen.ask(prompt);
         countInput();
         return line;

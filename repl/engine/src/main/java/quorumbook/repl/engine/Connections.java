@@ -15,13 +15,13 @@ import quorumbook.labs.cluster.NodeId;
  * @param connectString the ensemble's addresses; empty if the cluster has no ZooKeeper
  * @param bootstrapServers the brokers' addresses; empty if the cluster has no Kafka
  * @param given the values that the exercise gives, by name
- * @param others further addresses that the servers advertise, each as {@code host:port}
+ * @param otherAddresses further addresses that the servers advertise, each as {@code host:port}
  */
 public record Connections(
-        String connectString, String bootstrapServers, Map<String, String> given, Set<String> others) {
+        String connectString, String bootstrapServers, Map<String, String> given, Set<String> otherAddresses) {
     public Connections {
         given = Map.copyOf(given);
-        others = Set.copyOf(others);
+        otherAddresses = Set.copyOf(otherAddresses);
     }
 
     /** For servers that advertise no other addresses. */
@@ -36,7 +36,10 @@ public record Connections(
 
     /** Every address that a client of this cluster needs to reach. */
     public Set<String> addresses() {
-        return Stream.of(Stream.of(connectString.split(",")), Stream.of(bootstrapServers.split(",")), others.stream())
+        return Stream.of(
+                        Stream.of(connectString.split(",")),
+                        Stream.of(bootstrapServers.split(",")),
+                        otherAddresses.stream())
                 .flatMap(addresses -> addresses)
                 .filter(address -> !address.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
@@ -47,7 +50,7 @@ public record Connections(
     }
 
     /** Placeholder addresses for the cluster's kinds of server. They cannot be connected to, and only select the predefined Java. */
-    public static Connections ofShape(ClusterSpec cluster) {
+    public static Connections placeholdersFor(ClusterSpec cluster) {
         return new Connections(placeholder(cluster, NodeId.Kind.ZK), placeholder(cluster, NodeId.Kind.KAFKA), Map.of());
     }
 

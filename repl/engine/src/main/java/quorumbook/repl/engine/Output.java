@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Receives a running program's output, and supplies its input. The engine's threads call it while the learner's Java is being evaluated.
- * {@link #line} may block, and is interrupted when the program is interrupted.
+ * {@link #readLine} may block, and is interrupted when the program is interrupted.
  */
 public interface Output {
     /** Receives text from standard output. It may be any fragment, not only whole lines. */
@@ -23,7 +23,7 @@ public interface Output {
     default void stackTrace(List<String> lines) {}
 
     /** Supplies the next line of the program's standard input. Empty means the end of input. */
-    Optional<String> line(String prompt);
+    Optional<String> readLine(String prompt);
 
     /** Whether a person is present who can stop a program that never ends. */
     default boolean isAttended() {

@@ -22,28 +22,29 @@ public final class Predefined {
 
     public static final List<String> KAFKA_IMPORTS = imports(PredefinedImports.KAFKA);
 
-    public static final List<String> GIVEN =
+    public static final List<String> GIVEN_VALUE_METHODS =
             List.of("String given(String name) { return quorumbook.agent.Given.value(name); }");
 
     /** Methods that return the servers' addresses, which may differ by worker. They are for programs that create their own clients. */
-    public static final List<String> ADDRESSES = List.of(
+    public static final List<String> ADDRESS_METHODS = List.of(
             "String connectString() { return quorumbook.agent.Given.connectString(); }",
             "String bootstrapServers() { return quorumbook.agent.Given.bootstrapServers(); }");
 
-    public static final List<String> REPORT = List.of(
+    public static final List<String> REPORT_METHODS = List.of(
             "void report(String what) { quorumbook.agent.Reports.report(what, \"\"); }",
             "void report(String what, Object value) {"
                     + " quorumbook.agent.Reports.report(what, String.valueOf(value)); }");
 
     private static final String PRODUCER = "org.apache.kafka.clients.producer.KafkaProducer<String, String> producer";
     private static final String CONSUMER = "org.apache.kafka.clients.consumer.KafkaConsumer<String, String> consumer";
-    private static final String MORE = "java.util.Map<String, ?> more";
+    private static final String EXTRA_CONFIG_PARAMETER = "java.util.Map<String, ?> more";
 
     public static final List<String> KAFKA_METHODS = List.of(
             PRODUCER + "() { return quorumbook.agent.GivenKafka.producer(java.util.Map.of()); }",
-            PRODUCER + "(" + MORE + ") { return quorumbook.agent.GivenKafka.producer(more); }",
+            PRODUCER + "(" + EXTRA_CONFIG_PARAMETER + ") { return quorumbook.agent.GivenKafka.producer(more); }",
             CONSUMER + "(String group) { return quorumbook.agent.GivenKafka.consumer(group, java.util.Map.of()); }",
-            CONSUMER + "(String group, " + MORE + ") { return quorumbook.agent.GivenKafka.consumer(group, more); }");
+            CONSUMER + "(String group, " + EXTRA_CONFIG_PARAMETER
+                    + ") { return quorumbook.agent.GivenKafka.consumer(group, more); }");
 
     /**
      * To add a predefined variable, add a constant like this one, and its name to {@link #NAMES} and {@link #CLIENTS}. Also declare the
@@ -78,7 +79,7 @@ public final class Predefined {
     private static final Set<String> CLIENT_WORDS =
             CLIENTS.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
 
-    private static final Connections BOTH = new Connections("zookeeper", "kafka", Map.of());
+    private static final Connections ZOOKEEPER_AND_KAFKA = new Connections("zookeeper", "kafka", Map.of());
 
     private Predefined() {}
 
@@ -102,7 +103,7 @@ public final class Predefined {
         all.addAll(connections.hasKafka() ? KAFKA_IMPORTS : List.of());
         all.addAll(connections.hasKafka() ? KAFKA_METHODS : List.of());
         variables(connections).forEach(variable -> all.add(variable.declaration()));
-        Stream.of(GIVEN, ADDRESSES, REPORT).forEach(all::addAll);
+        Stream.of(GIVEN_VALUE_METHODS, ADDRESS_METHODS, REPORT_METHODS).forEach(all::addAll);
         return all;
     }
 
@@ -127,14 +128,14 @@ public final class Predefined {
     }
 
     public static List<String> allImports() {
-        return importsFor(BOTH);
+        return importsFor(ZOOKEEPER_AND_KAFKA);
     }
 
     /** A class that has the predefined names as static members, for use in the learner's .java files. */
     public static JavaFile workbookClass() {
         return new JavaFile(
                 "Workbook.java",
-                declarations(BOTH).stream()
+                declarations(ZOOKEEPER_AND_KAFKA).stream()
                         .filter(each -> !each.startsWith("import "))
                         .map(each -> "public static " + each)
                         .collect(Collectors.joining("\n", "package quorumbook; public final class Workbook {", "}")));

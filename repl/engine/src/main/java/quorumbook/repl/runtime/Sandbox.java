@@ -92,8 +92,8 @@ public final class Sandbox {
     /** Records the sandbox restrictions and Java version limits that may explain why a submission did not pass. */
     public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
         reachedLimits.addAll(SandboxRestrictions.metBy(submission, lab));
-        java.ifPresent(open ->
-                javaLevelNotes = JavaLevelNotes.of(open.refusals(submission, Connections.ofShape(lab.cluster()))));
+        java.ifPresent(open -> javaLevelNotes =
+                JavaLevelNotes.of(open.refusals(submission, Connections.placeholdersFor(lab.cluster()))));
     }
 
     /** A note for each limit that was reached, such as {@code "limit: output (printed more than it may)"}. */
@@ -123,7 +123,7 @@ public final class Sandbox {
             }
 
             @Override
-            public Optional<String> line(String prompt) {
+            public Optional<String> readLine(String prompt) {
                 return Optional.empty();
             }
 

@@ -46,7 +46,7 @@ public final class Heard implements Output {
     }
 
     @Override
-    public Optional<String> line(String prompt) {
+    public Optional<String> readLine(String prompt) {
         try {
             return lines.take();
         } catch (InterruptedException e) {

@@ -121,7 +121,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
     }
 
     private String imports() {
-        Set<String> imports = new TreeSet<>(Predefined.importsFor(Connections.ofShape(lab.cluster())));
+        Set<String> imports = new TreeSet<>(Predefined.importsFor(Connections.placeholdersFor(lab.cluster())));
         if (imports.contains("import org.apache.kafka.clients.consumer.*;")) {
             imports.add("import org.apache.kafka.clients.consumer.Consumer;");
         }

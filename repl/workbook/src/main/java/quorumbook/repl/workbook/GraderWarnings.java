@@ -39,7 +39,7 @@ public final class GraderWarnings {
         }
 
         List<JavaLevel.Refusal> refused =
-                JavaLevel.refusals(submission, level, ClassPaths.learner(), Connections.ofShape(lab.cluster()));
+                JavaLevel.refusals(submission, level, ClassPaths.learner(), Connections.placeholdersFor(lab.cluster()));
         if (refused.isEmpty()) {
             return Page.empty();
         }

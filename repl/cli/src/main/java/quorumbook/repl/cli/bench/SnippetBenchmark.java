@@ -80,7 +80,7 @@ final class SnippetBenchmark implements SpeedBenchmark {
         public void err(String text) {}
 
         @Override
-        public Optional<String> line(String prompt) {
+        public Optional<String> readLine(String prompt) {
             return Optional.empty();
         }
 

@@ -101,13 +101,13 @@ final class Preloader {
             apply(wanted);
         }
         if (!wanted.given().isEmpty() || source.contains("given")) {
-            preloadOnce(Predefined.GIVEN);
+            preloadOnce(Predefined.GIVEN_VALUE_METHODS);
         }
         if (source.contains("connectString") || source.contains("bootstrapServers")) {
-            preloadOnce(Predefined.ADDRESSES);
+            preloadOnce(Predefined.ADDRESS_METHODS);
         }
         if (source.contains("report")) {
-            preloadOnce(Predefined.REPORT);
+            preloadOnce(Predefined.REPORT_METHODS);
         }
     }
 

@@ -258,7 +258,7 @@ final class SnippetJvm implements AutoCloseable {
 
         @Override
         public Optional<String> line() {
-            return output.line("input> ");
+            return output.readLine("input> ");
         }
 
         @Override

@@ -62,7 +62,7 @@ public final class SnippetTraining {
         public void err(String text) {}
 
         @Override
-        public Optional<String> line(String prompt) {
+        public Optional<String> readLine(String prompt) {
             return Optional.empty();
         }
 

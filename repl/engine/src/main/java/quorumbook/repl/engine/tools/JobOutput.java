@@ -189,7 +189,7 @@ final class JobOutput implements Output {
 
     /** Blocks until the job is stopped, because many programs read a line only so that they do not exit. */
     @Override
-    public Optional<String> line(String prompt) {
+    public Optional<String> readLine(String prompt) {
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {

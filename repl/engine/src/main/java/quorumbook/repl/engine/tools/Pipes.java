@@ -120,8 +120,8 @@ public final class Pipes implements Output {
     }
 
     @Override
-    public Optional<String> line(String prompt) {
-        return screen.line(prompt);
+    public Optional<String> readLine(String prompt) {
+        return screen.readLine(prompt);
     }
 
     @Override

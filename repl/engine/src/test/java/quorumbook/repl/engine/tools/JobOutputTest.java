@@ -38,7 +38,7 @@ class JobOutputTest {
         }
 
         @Override
-        public Optional<String> line(String prompt) {
+        public Optional<String> readLine(String prompt) {
             return Optional.empty();
         }
 

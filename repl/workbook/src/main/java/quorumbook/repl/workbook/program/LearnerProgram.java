@@ -202,8 +202,8 @@ public final class LearnerProgram {
 
     /** Reads from the Java session the definitions that the program may use. */
     List<ParsedInput> availableHelpers() {
-        List<String> predefined = Predefined.importsFor(
-                Connections.ofShape(starter.content().lab(lesson).orElseThrow().cluster()));
+        List<String> predefined = Predefined.importsFor(Connections.placeholdersFor(
+                starter.content().lab(lesson).orElseThrow().cluster()));
         List<ParsedInput> available = loader.helpers(lesson).stream()
                 .filter(each -> !hasRequiredName(each) && !predefined.contains(each.text()))
                 .toList();

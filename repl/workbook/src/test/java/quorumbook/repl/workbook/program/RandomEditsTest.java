@@ -102,7 +102,7 @@ class RandomEditsTest {
 
         String text = saved(file).text();
         assertThat(COMPILERS
-                        .of(Connections.ofShape(lab.cluster()), List.of(), List.of())
+                        .of(Connections.placeholdersFor(lab.cluster()), List.of(), List.of())
                         .errors("", text, List.of()))
                 .as(text)
                 .isEmpty();

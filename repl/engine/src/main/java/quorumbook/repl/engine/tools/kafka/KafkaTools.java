@@ -161,7 +161,7 @@ public final class KafkaTools implements AutoCloseable {
                 .isPresent();
         input = command.input()
                 .map(ToolInput::ofLines)
-                .orElseGet(() -> ToolInput.interactive(() -> output.line(prompts ? ">" : "")));
+                .orElseGet(() -> ToolInput.interactive(() -> output.readLine(prompts ? ">" : "")));
         Optional<String> successor = KafkaSuccessors.ofCommand(words);
         if (successor.isPresent()) {
             output.err(quorumbook.labs.kit.Message.of("{0}\n", successor.get()));
