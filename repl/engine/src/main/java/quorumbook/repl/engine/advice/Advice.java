@@ -16,7 +16,7 @@ import quorumbook.repl.input.MainMethod;
 /** Adds advice for beginners to the compiler errors and other results of one JShell session. */
 public final class Advice {
     /** Error codes that can follow from an unresolved name, because javac then does not know its exceptions and methods. */
-    public static final Set<String> AFTER_UNRESOLVED =
+    public static final Set<String> FOLLOW_UP_ERROR_CODES =
             Set.of("except.never.thrown.in.try", "method.does.not.override.superclass");
 
     private static final Pattern NOT_APPLICABLE =
@@ -74,11 +74,11 @@ public final class Advice {
      *
      * @param declared the names that the program declares outside of classes
      */
-    public static List<CompileProblem> causes(List<CompileProblem> errors, List<String> declared) {
+    public static List<CompileProblem> rootCauses(List<CompileProblem> errors, List<String> declared) {
         boolean hasUnresolved =
                 errors.stream().anyMatch(each -> each.unresolvedName().isPresent());
         List<CompileProblem> direct = errors.stream()
-                .filter(each -> !hasUnresolved || !AFTER_UNRESOLVED.contains(each.code()))
+                .filter(each -> !hasUnresolved || !FOLLOW_UP_ERROR_CODES.contains(each.code()))
                 .toList();
         List<CompileProblem> causes = direct.stream()
                 .filter(each -> each.unresolvedName().filter(declared::contains).isEmpty())
@@ -110,7 +110,7 @@ public final class Advice {
     }
 
     /** A clause about an error, followed by the advice if there is any. */
-    public static String appended(String clause, String advice) {
+    public static String withAdvice(String clause, String advice) {
         return advice.isEmpty() ? clause : Texts.of("{0}. {1}", clause, advice);
     }
 

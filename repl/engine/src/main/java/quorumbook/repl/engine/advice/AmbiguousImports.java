@@ -8,7 +8,7 @@ import quorumbook.repl.engine.result.CompileProblem;
 
 /** Resolves a class name that is ambiguous only because of the predefined imports. */
 final class AmbiguousImports {
-    private static final Pattern BOTH = Pattern.compile(
+    private static final Pattern AMBIGUITY_MESSAGE = Pattern.compile(
             "both (?:class|interface|enum) (\\S+) in (\\S+) and (?:class|interface|enum) (\\S+) in (\\S+) match");
     private static final Pattern TWO_TYPE_ARGUMENTS = Pattern.compile("\\w+\\s*<(?:[^<>,]|<(?:[^<>]|<[^<>]*+>)*+>)*+,");
 
@@ -19,20 +19,21 @@ final class AmbiguousImports {
      * {@code Consumer}, the number of type arguments decides: Kafka's type has two and the JDK's type has one.
      */
     static Optional<String> importFor(CompileProblem problem, List<String> ownImports) {
-        Matcher both = BOTH.matcher(problem.message());
-        if (!both.find()) {
+        Matcher ambiguity = AMBIGUITY_MESSAGE.matcher(problem.message());
+        if (!ambiguity.find()) {
             return Optional.empty();
         }
-        boolean ownsFirst = ownImports.contains("import " + both.group(2) + ".*;");
-        boolean ownsSecond = ownImports.contains("import " + both.group(4) + ".*;");
-        if (ownsFirst && ownsSecond) {
+        boolean learnerImportsFirst = ownImports.contains("import " + ambiguity.group(2) + ".*;");
+        boolean learnerImportsSecond = ownImports.contains("import " + ambiguity.group(4) + ".*;");
+        if (learnerImportsFirst && learnerImportsSecond) {
             return Optional.empty();
         }
-        boolean isKafkas = TWO_TYPE_ARGUMENTS
+        boolean hasTwoTypeArguments = TWO_TYPE_ARGUMENTS
                 .matcher(problem.lineText().substring(problem.column() - 1))
                 .lookingAt();
-        boolean takesFirst =
-                ownsFirst || (!ownsSecond && isKafkas != both.group(2).startsWith("java."));
-        return Optional.of("import " + both.group(takesFirst ? 1 : 3) + ";");
+        boolean takesFirst = learnerImportsFirst
+                || (!learnerImportsSecond
+                        && hasTwoTypeArguments != ambiguity.group(2).startsWith("java."));
+        return Optional.of("import " + ambiguity.group(takesFirst ? 1 : 3) + ";");
     }
 }

@@ -16,7 +16,7 @@ final class Braces {
 
     private final String source;
     private final List<Line> lines;
-    private final Deque<Block> open = new ArrayDeque<>();
+    private final Deque<Block> openBlocks = new ArrayDeque<>();
 
     /**
      * One line of the source that contains code.
@@ -28,7 +28,7 @@ final class Braces {
             return start + code.length();
         }
 
-        boolean closes() {
+        boolean startsWithClosingBrace() {
             return code.startsWith("}");
         }
 
@@ -52,13 +52,13 @@ final class Braces {
     static Optional<CompileProblem> problem(String source) {
         JavaWords words = new JavaWords(source);
         String code = words.code();
-        int unclosed = unclosedIn(code);
+        int unclosed = braceBalance(code);
         return unclosed == 0 || words.hasUnclosedLiteralOrComment()
                 ? Optional.empty()
                 : Optional.of(new Braces(source, code).find(unclosed > 0));
     }
 
-    private static int unclosedIn(String code) {
+    private static int braceBalance(String code) {
         return code.chars().map(each -> each == '{' ? 1 : each == '}' ? -1 : 0).sum();
     }
 
@@ -67,39 +67,40 @@ final class Braces {
         int depth = 0;
         int end = 0;
         for (Line line : lines) {
-            depth += unclosedIn(line.code());
+            depth += braceBalance(line.code());
             end = depth == 0 ? line.end() : end;
         }
         return end;
     }
 
     private CompileProblem find(boolean lacksClosing) {
-        int balanced = endOfBalancedCode();
+        int balancedEnd = endOfBalancedCode();
         Line statement = lines.get(0);
         Line previous = statement;
         for (Line line : lines) {
             statement = previous.endsStatement() || line.indent() <= statement.indent() ? line : statement;
-            if (lacksClosing && line.start() > balanced && leavesBlock(previous, line)) {
+            if (lacksClosing && line.start() > balancedEnd && leavesBlock(previous, line)) {
                 break;
             }
             if (!lacksClosing
-                    && line.closes()
-                    && !open.isEmpty()
-                    && line.indent() > open.element().opening().indent()) {
-                return unopened(line, 0);
+                    && line.startsWithClosingBrace()
+                    && !openBlocks.isEmpty()
+                    && line.indent() > openBlocks.element().opening().indent()) {
+                return unmatchedClosingBraceError(line, 0);
             }
             for (int at = 0; at < line.code().length(); at++) {
                 char each = line.code().charAt(at);
                 if (each == '{') {
-                    open.push(new Block(statement, line));
+                    openBlocks.push(new Block(statement, line));
                 } else if (each == '}'
-                        && (open.isEmpty() || (bodyContinuesAfter(open.pop(), line, at) && !lacksClosing))) {
-                    return unopened(line, at);
+                        && (openBlocks.isEmpty()
+                                || (bodyContinuesAfter(openBlocks.pop(), line, at) && !lacksClosing))) {
+                    return unmatchedClosingBraceError(line, at);
                 }
             }
             previous = line;
         }
-        Line opening = open.element().opening();
+        Line opening = openBlocks.element().opening();
         return error(
                 previous.end(),
                 Texts.of("a closing brace is missing"),
@@ -117,14 +118,14 @@ final class Braces {
     }
 
     private boolean leavesBlock(Line previous, Line line) {
-        if (open.isEmpty() || LABEL.matcher(line.code()).matches()) {
+        if (openBlocks.isEmpty() || LABEL.matcher(line.code()).matches()) {
             return false;
         }
-        int margin = open.element().statement().indent();
-        boolean isOpeningLine = previous.equals(open.element().opening());
+        int margin = openBlocks.element().statement().indent();
+        boolean isOpeningLine = previous.equals(openBlocks.element().opening());
         if (isOpeningLine && previous.code().endsWith(";")) {
             // A block that has a statement after its opening brace was probably meant to fit on that line.
-            return line.indent() <= margin && !line.closes();
+            return line.indent() <= margin && !line.startsWithClosingBrace();
         }
         if (previous.indent() == 0 || (margin == 0 && isOpeningLine)) {
             // In a body without indentation, only an empty line or a comment after a brace suggests the end of a
@@ -135,11 +136,11 @@ final class Braces {
         }
         // If the brace of "} else" was deleted, the space after it may remain, so ignore one column.
         int indent = line.code().matches("(?:else|catch|finally)\\b.*") ? line.indent() - 1 : line.indent();
-        return indent < margin || (indent == margin && !line.closes());
+        return indent < margin || (indent == margin && !line.startsWithClosingBrace());
     }
 
     /** The error for an unmatched closing brace. If an indented body precedes the brace, the error may be a missing opening brace. */
-    private CompileProblem unopened(Line closing, int at) {
+    private CompileProblem unmatchedClosingBraceError(Line closing, int at) {
         int header = lines.indexOf(closing) - 1;
         while (header >= 0 && lines.get(header).indent() > closing.indent()) {
             header--;

@@ -34,17 +34,17 @@ record CommonMistakes(CompileProblem problem, String source) {
         if (problem.unresolvedName().isPresent()) {
             return problem.isInAnImport()
                     ? Optional.empty()
-                    : problem.unresolvedName().flatMap(this::unresolved);
+                    : problem.unresolvedName().flatMap(this::unresolvedNameAdvice);
         }
         if (problem.isSyntaxError()) {
-            return syntax();
+            return syntaxAdvice();
         }
-        if (found("\\s(Program)\\scannot\\sbe\\sconverted").isPresent()) {
+        if (firstMatch("\\s(Program)\\scannot\\sbe\\sconverted").isPresent()) {
             return message(
                     "Here \"this\" is your whole program, which implements no interface. Pass one of its methods instead, as in this::process.");
         }
         if (code.startsWith("unreported.exception")) {
-            return Optional.of(checkedException());
+            return Optional.of(checkedExceptionAdvice());
         }
         return switch (code) {
             case "incompatible.thrown.types.in.mref" ->
@@ -55,11 +55,12 @@ record CommonMistakes(CompileProblem problem, String source) {
                         "The interface does not allow this exception. Remove it from throws, and catch it inside the method.");
             case "override.weaker.access" ->
                 message("A method that implements an interface must be public. Write public before it.");
-            case "cant.ref.non.effectively.final.var" -> Optional.of(capturedVariable());
-            case "non-static.cant.be.ref" -> found("variable\\s(this)\\s").flatMap(any -> thisOutsideAClass());
-            case "var.might.not.have.been.initialized", "illegal.self.ref" -> Optional.of(uninitialized());
-            case "prob.found.req", "cant.apply.symbol", "cant.apply.diamond.1" -> conversion();
-            case "cant.apply.symbols" -> overloads();
+            case "cant.ref.non.effectively.final.var" -> Optional.of(capturedVariableAdvice());
+            case "non-static.cant.be.ref" -> firstMatch("variable\\s(this)\\s").flatMap(any -> thisOutsideAClass());
+            case "var.might.not.have.been.initialized", "illegal.self.ref" ->
+                Optional.of(uninitializedVariableAdvice());
+            case "prob.found.req", "cant.apply.symbol", "cant.apply.diamond.1" -> conversionAdvice();
+            case "cant.apply.symbols" -> overloadAdvice();
             case "missing.ret.stmt" ->
                 message(
                         "The method can reach its end without a result. Return a value on every path, also after a catch or a loop.");
@@ -73,31 +74,32 @@ record CommonMistakes(CompileProblem problem, String source) {
                 message(
                         "An earlier catch already takes this exception. Put the catch of the more specific exception first.");
             case "already.defined" ->
-                found("^variable\\s(\\S+)")
+                firstMatch("^variable\\s(\\S+)")
                         .flatMap(name -> message(
                                 "The name {0} is already in use here. Choose another name, or leave out the type to assign to the existing variable.",
                                 name));
             case "foreach.not.applicable.to.type" ->
-                found("found:.*(Map)<")
+                firstMatch("found:.*(Map)<")
                         .flatMap(any -> message("Loop over the entries of the map: for (var entry : map.entrySet())"));
             case "report.access" ->
-                found("^(\\w+)\\s")
+                firstMatch("^(\\w+)\\s")
                         .flatMap(field ->
-                                found("\\s([\\w.]+)$").flatMap(owner -> LibraryNames.memberMeant(owner, field)));
-            case "operator.cant.be.applied" -> found("\\.(Stat)\\s").flatMap(any -> message(STAT_IS_NOT_BOOLEAN));
+                                firstMatch("\\s([\\w.]+)$").flatMap(owner -> LibraryNames.suggestMember(owner, field)));
+            case "operator.cant.be.applied" -> firstMatch("\\.(Stat)\\s").flatMap(any -> message(STAT_IS_NOT_BOOLEAN));
             case "missing.meth.body.or.decl.abstract" ->
                 message("Remove the semicolon after the method's header, and write its body in braces.");
             case "abstract.cant.be.instantiated" ->
-                found("^java\\.util\\.(List|Map|Set)\\s")
+                firstMatch("^java\\.util\\.(List|Map|Set)\\s")
                         .flatMap(type -> message("Did you mean {0}?", (type.equals("List") ? "Array" : "Hash") + type));
             default -> Optional.empty();
         };
     }
 
     /** Advice on a syntax error. It inspects the source line, because the parser's error codes only name the expected token. */
-    private Optional<String> syntax() {
+    private Optional<String> syntaxAdvice() {
         String line = problem.lineText().strip();
-        Optional<String> placeholder = found(new JavaWords(line).code(), "[(,=]\\s*(" + Placeholders.PATTERN + ")");
+        Optional<String> placeholder =
+                firstMatch(new JavaWords(line).code(), "[(,=]\\s*(" + Placeholders.PATTERN + ")");
         if (placeholder.isPresent()) {
             return placeholder.map(Placeholders::advice);
         }
@@ -120,12 +122,12 @@ record CommonMistakes(CompileProblem problem, String source) {
                 : Optional.empty();
     }
 
-    private Optional<String> unresolved(String name) {
-        Optional<String> owner = found("location:.*?\\s((?:javax?|org)\\.[\\w.]+)");
+    private Optional<String> unresolvedNameAdvice(String name) {
+        Optional<String> owner = firstMatch("location:.*?\\s((?:javax?|org)\\.[\\w.]+)");
         if (owner.isPresent()) {
-            return LibraryNames.memberMeant(owner.get(), name).or(() -> LibraryNames.advice(name));
+            return LibraryNames.suggestMember(owner.get(), name).or(() -> LibraryNames.advice(name));
         }
-        if (found("location:\\s(variable)").isPresent()) {
+        if (firstMatch("location:\\s(variable)").isPresent()) {
             return Optional.empty();
         }
         if (name.matches("\\$[a-z]\\w*")) {
@@ -133,14 +135,14 @@ record CommonMistakes(CompileProblem problem, String source) {
                     "{0} works only in commands. In Java, write {1} for a value of the task.",
                     name, "given(\"" + name.substring(1) + "\")");
         }
-        if (found("symbol:\\s+method\\s([A-Z])").isPresent()) {
+        if (firstMatch("symbol:\\s+method\\s([A-Z])").isPresent()) {
             return message("To create an object, write new before {0}.", name);
         }
-        if (found("symbol:\\s+class\\s([a-z])").isPresent()) {
+        if (firstMatch("symbol:\\s+class\\s([a-z])").isPresent()) {
             return message("The name of a class begins with a capital letter, as String does.");
         }
         if (name.equals("producer") || name.equals("consumer")) {
-            return found("symbol:\\s+(variable)")
+            return firstMatch("symbol:\\s+(variable)")
                     .flatMap(any -> message(
                             "There is no variable {0} here. Create the client first: {1}",
                             name,
@@ -149,13 +151,13 @@ record CommonMistakes(CompileProblem problem, String source) {
                                     : "var consumer = consumer(group);"));
         }
         return LibraryNames.advice(name)
-                .or(() -> found("symbol:\\s+variable\\s([a-z])").isPresent()
+                .or(() -> firstMatch("symbol:\\s+variable\\s([a-z])").isPresent()
                         ? message(
                                 "Check the spelling. A variable exists only after its declaration, and only inside the braces around that.")
                         : Optional.empty());
     }
 
-    private String checkedException() {
+    private String checkedExceptionAdvice() {
         List<Tree> enclosing = enclosingTrees();
         for (Tree tree : enclosing) {
             if (tree instanceof LambdaExpressionTree) {
@@ -187,7 +189,7 @@ record CommonMistakes(CompileProblem problem, String source) {
                                         || !type.getImplementsClause().isEmpty()));
     }
 
-    private String capturedVariable() {
+    private String capturedVariableAdvice() {
         boolean isAssigned = enclosingTrees().stream()
                         .skip(1)
                         .limit(1)
@@ -198,10 +200,10 @@ record CommonMistakes(CompileProblem problem, String source) {
         return isAssigned
                 ? Texts.of(
                         "A callback cannot change the local variable {0}. Keep the value in an AtomicInteger or AtomicReference from java.util.concurrent.atomic, and use its get and set.",
-                        marked())
+                        sourceAtError())
                 : Texts.of(
                         "A callback can use only local variables that never change, and {0} changes. Copy it before the callback, and use the copy inside: {1}",
-                        marked(), "var %sCopy = %s;".formatted(marked(), marked()));
+                        sourceAtError(), "var %sCopy = %s;".formatted(sourceAtError(), sourceAtError()));
     }
 
     private Optional<String> thisOutsideAClass() {
@@ -219,36 +221,36 @@ record CommonMistakes(CompileProblem problem, String source) {
                         "A method outside a class has no \"this\", and neither has a lambda in it. A callback that passes itself on must be an anonymous class, such as new Watcher() { ... }.");
     }
 
-    private String uninitialized() {
+    private String uninitializedVariableAdvice() {
         List<Tree> enclosing = enclosingTrees();
-        boolean isOwnValue = enclosing.stream()
+        boolean isInOwnInitializer = enclosing.stream()
                 .anyMatch(each -> each instanceof VariableTree variable
-                        && variable.getName().contentEquals(marked()));
-        return isOwnValue
+                        && variable.getName().contentEquals(sourceAtError()));
+        return isInOwnInitializer
                         && enclosing.stream()
                                 .anyMatch(each -> each instanceof LambdaExpressionTree || each instanceof NewClassTree)
                 ? Texts.of(
                         "{0} cannot be used inside its own declaration. Move the code into a method that the callback calls, or use an anonymous class and \"this\".",
-                        marked())
+                        sourceAtError())
                 : Texts.of("The variable has no value on some path to this line. Give it one where it is declared.");
     }
 
-    private Optional<String> conversion() {
+    private Optional<String> conversionAdvice() {
         if (problem.message().contains("parameter types in lambda")
                 && problem.lineText().contains(".send(")) {
             return message("The callback of send has two parameters: (metadata, error) -> { ... }");
         }
-        return found(problem.summary(), "(\\S+\\scannot\\sbe\\sconverted\\sto\\s[\\w\\[\\]]+)")
+        return firstMatch(problem.summary(), "(\\S+\\scannot\\sbe\\sconverted\\sto\\s[\\w\\[\\]]+)")
                 .map(types -> types.replaceFirst("[<\\s].*\\s", ">"))
                 .flatMap(types -> switch (types) {
-                    case "String>byte[]" -> convert("text.getBytes(StandardCharsets.UTF_8)");
-                    case "byte[]>String" -> convert("new String(bytes, StandardCharsets.UTF_8)");
-                    case "int>byte[]", "long>byte[]" -> convert("String.valueOf(number).getBytes()");
-                    case "byte[]>int" -> convert("Integer.parseInt(new String(bytes))");
-                    case "String>int" -> convert("Integer.parseInt(text)");
-                    case "int>String", "long>String" -> convert("String.valueOf(number)");
-                    case "Stat>int" -> convert("stat.getVersion()");
-                    case "ConsumerRecord>String" -> convert("record.value()");
+                    case "String>byte[]" -> conversionExample("text.getBytes(StandardCharsets.UTF_8)");
+                    case "byte[]>String" -> conversionExample("new String(bytes, StandardCharsets.UTF_8)");
+                    case "int>byte[]", "long>byte[]" -> conversionExample("String.valueOf(number).getBytes()");
+                    case "byte[]>int" -> conversionExample("Integer.parseInt(new String(bytes))");
+                    case "String>int" -> conversionExample("Integer.parseInt(text)");
+                    case "int>String", "long>String" -> conversionExample("String.valueOf(number)");
+                    case "Stat>int" -> conversionExample("stat.getVersion()");
+                    case "ConsumerRecord>String" -> conversionExample("record.value()");
                     case "Stat>boolean" -> message(STAT_IS_NOT_BOOLEAN);
                     case "Object>String" ->
                         message(
@@ -262,11 +264,11 @@ record CommonMistakes(CompileProblem problem, String source) {
     }
 
     /** Lists the overloads with the fewest parameters, since a client's longer overloads are mostly its asynchronous forms. */
-    private Optional<String> overloads() {
+    private Optional<String> overloadAdvice() {
         if (problem.summary().contains("subscribe(String")) {
-            return convert("List.of(topic)");
+            return conversionExample("List.of(topic)");
         }
-        List<String> forms = Pattern.compile("(\\w+\\(.*\\))\\sis\\snot\\sapplicable")
+        List<String> signatures = Pattern.compile("(\\w+\\(.*\\))\\sis\\snot\\sapplicable")
                 .matcher(problem.message())
                 .results()
                 .map(each -> each.group(1).replaceAll("(?:\\w+\\.)+(?=\\w)", "").replace(",", ", "))
@@ -277,9 +279,9 @@ record CommonMistakes(CompileProblem problem, String source) {
                 .toList();
         // ",," is an argument type with an empty name: JShell's wrapper class, the type of a misplaced "this". That
         // error has its own advice.
-        return forms.isEmpty() || problem.summary().contains(",,")
+        return signatures.isEmpty() || problem.summary().contains(",,")
                 ? Optional.empty()
-                : message("The arguments must fit one of its forms, such as {0}.", String.join("; ", forms));
+                : message("The arguments must fit one of its forms, such as {0}.", String.join("; ", signatures));
     }
 
     private List<Tree> enclosingTrees() {
@@ -290,15 +292,15 @@ record CommonMistakes(CompileProblem problem, String source) {
                 : members.around(problem.from());
     }
 
-    private String marked() {
+    private String sourceAtError() {
         return source.substring(problem.from(), problem.to());
     }
 
-    private Optional<String> found(String pattern) {
-        return found(problem.message(), pattern);
+    private Optional<String> firstMatch(String pattern) {
+        return firstMatch(problem.message(), pattern);
     }
 
-    private static Optional<String> found(String text, String pattern) {
+    private static Optional<String> firstMatch(String text, String pattern) {
         return Pattern.compile(pattern)
                 .matcher(text)
                 .results()
@@ -306,7 +308,7 @@ record CommonMistakes(CompileProblem problem, String source) {
                 .findFirst();
     }
 
-    private static Optional<String> convert(String example) {
+    private static Optional<String> conversionExample(String example) {
         return message("To convert the value, write something like {0}.", example);
     }
 

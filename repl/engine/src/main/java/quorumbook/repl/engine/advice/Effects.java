@@ -25,9 +25,9 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
             "(?:put|set|add|remove|replace|retain|compute|offer|poll|getAnd)\\w*|\\w+And[GS]et|clear|load|merge|push|pop|append|complete|subscribe|assign|start|initTransactions");
 
     private final Set<String> locals = new HashSet<>();
-    private final Set<String> mentioned = new HashSet<>();
-    private final Map<String, Tree> changed = new LinkedHashMap<>();
-    private final Set<String> assigned = new HashSet<>();
+    private final Set<String> mentionedNames = new HashSet<>();
+    private final Map<String, Tree> changedVariables = new LinkedHashMap<>();
+    private final Set<String> assignedVariables = new HashSet<>();
 
     Effects(Tree code) {
         scan(code, null);
@@ -37,21 +37,21 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
     public static Set<String> changedBy(String statements) {
         return ParsedMembers.of("{" + statements + "\n;}")
                 .first(Tree.class)
-                .map(block -> new Effects(block).changed().keySet())
+                .map(block -> new Effects(block).changedVariables().keySet())
                 .orElse(Set.of());
     }
 
     boolean mentions(String name) {
-        return mentioned.contains(name);
+        return mentionedNames.contains(name);
     }
 
     /** The non-local variables that the code changes, each with the first expression that changes it. */
-    Map<String, Tree> changed() {
-        return changed;
+    Map<String, Tree> changedVariables() {
+        return changedVariables;
     }
 
     boolean assigns(String variable) {
-        return assigned.contains(variable);
+        return assignedVariables.contains(variable);
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         } else if (tree instanceof MethodInvocationTree call) {
             noteCall(call);
         } else if (tree != null && !isLocal(tree)) {
-            mentioned.add(lastName(tree));
+            mentionedNames.add(lastName(tree));
         }
         return super.scan(tree, null);
     }
@@ -81,9 +81,9 @@ public final class Effects extends TreeScanner<@Nullable Void, @Nullable Void> {
         if (target instanceof ArrayAccessTree element) {
             noteChange(element.getExpression(), change);
         } else if (!isLocal(target)) {
-            changed.putIfAbsent(lastName(target), change);
+            changedVariables.putIfAbsent(lastName(target), change);
             if (!(change instanceof MethodInvocationTree)) {
-                assigned.add(lastName(target));
+                assignedVariables.add(lastName(target));
             }
         }
     }

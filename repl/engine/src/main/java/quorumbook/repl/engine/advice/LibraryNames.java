@@ -11,7 +11,7 @@ import quorumbook.lessons.Nearest;
 /** Finds the class or member of the JDK or a client library that the learner may have meant. It loads but never initializes classes. */
 final class LibraryNames {
     /** Imported classes that contain nested classes or constants which tutorials often write without the outer class's name. */
-    private static final List<String> OWNERS = List.of(
+    private static final List<String> OUTER_CLASSES = List.of(
             "org.apache.zookeeper.KeeperException",
             "org.apache.zookeeper.CreateMode",
             "org.apache.zookeeper.AddWatchMode",
@@ -50,7 +50,7 @@ final class LibraryNames {
         if (!name.matches("[A-Z]\\w+")) {
             return Optional.empty();
         }
-        return OWNERS.stream()
+        return OUTER_CLASSES.stream()
                 .filter(owner -> members(owner).contains(name))
                 .map(owner -> owner.substring(owner.lastIndexOf('.') + 1).replace('$', '.'))
                 .map(owner -> Texts.of("{0} is declared inside {1}. Write {2}.", name, owner, owner + "." + name))
@@ -64,18 +64,18 @@ final class LibraryNames {
                         .findFirst());
     }
 
-    /** Suggests the public member of the class that the learner may have meant by {@code written}. */
-    static Optional<String> memberMeant(String className, String written) {
+    /** Suggests the public member of the class that the learner may have meant by {@code unresolvedName}. */
+    static Optional<String> suggestMember(String className, String unresolvedName) {
         List<String> members = members(className);
         return members.stream()
-                .filter(each -> property(each).equals(property(written)))
+                .filter(each -> normalize(each).equals(normalize(unresolvedName)))
                 .findFirst()
-                .or(() -> Nearest.of(written, members).stream().findFirst())
-                .map(meant -> Texts.of("Did you mean {0}?", meant.equals(written) ? meant + "()" : meant));
+                .or(() -> Nearest.of(unresolvedName, members).stream().findFirst())
+                .map(meant -> Texts.of("Did you mean {0}?", meant.equals(unresolvedName) ? meant + "()" : meant));
     }
 
     /** Normalizes a name, so that {@code value} matches {@code getValue}, and {@code length} and {@code count} match {@code size}. */
-    private static String property(String member) {
+    private static String normalize(String member) {
         return member.toLowerCase(Locale.ROOT).replaceFirst("^get", "").replaceFirst("^(?:length|count)$", "size");
     }
 

@@ -12,11 +12,11 @@ final class MissingLibraries {
     private static final Pattern NO_PACKAGE = Pattern.compile("package (\\w+(?:\\.\\w+)?)\\S* does not exist");
 
     /** The start of the package name in the previous snippet, if that snippet imported a missing package. */
-    private String previous = "";
+    private String previousMissingPackage = "";
 
     Result explain(Result result) {
-        String before = previous;
-        previous = "";
+        String lastReportedPackage = previousMissingPackage;
+        previousMissingPackage = "";
         if (!(result instanceof Result.Rejected rejected)
                 || !rejected.source().startsWith("import")
                 || rejected.problems().isEmpty()) {
@@ -27,10 +27,12 @@ final class MissingLibraries {
         if (!missing.matches()) {
             return result;
         }
-        previous = missing.group(1);
+        previousMissingPackage = missing.group(1);
         CompileProblem explained = problem.withAdvice(advice(problem.message()));
         return new Result.Rejected(
-                rejected.source(), previous.equals(before) ? List.of() : List.of(explained), rejected.lostVariable());
+                rejected.source(),
+                previousMissingPackage.equals(lastReportedPackage) ? List.of() : List.of(explained),
+                rejected.lostVariable());
     }
 
     /** For a source file, returns only the error of a missing library's import, because the other errors mostly follow from it. */

@@ -10,17 +10,17 @@ public final class NewerJava {
     /**
      * @param error a pattern to find in javac's message
      * @param line a pattern to find in the source line
-     * @param older what to write instead; empty if there is no short replacement
+     * @param replacement what to write instead; empty if there is no short replacement
      */
-    private record Feature(int version, String error, String line, String older) {}
+    private record Feature(int version, String error, String line, String replacement) {}
 
-    private static final String SYNTAX = "expected|illegal|preview|not\\sa\\sstatement";
+    private static final String SYNTAX_ERROR = "expected|illegal|preview|not\\sa\\sstatement";
 
     private static final List<Feature> ALL = List.of(
             new Feature(25, "variable\\sIO\\b", "IO\\.readln", "new Scanner(System.in).nextLine()"),
             new Feature(25, "(?:variable|class)\\sIO\\b", "", "System.out.println(…)"),
             new Feature(25, "\\bScopedValue\\b", "", "ThreadLocal"),
-            new Feature(25, SYNTAX, "^\\s*import\\s+module\\s", "import java.util.concurrent.atomic.*;"),
+            new Feature(25, SYNTAX_ERROR, "^\\s*import\\s+module\\s", "import java.util.concurrent.atomic.*;"),
             new Feature(25, "must\\sbe\\sfirst\\sstatement", "", ""),
             new Feature(24, "\\bGatherers?\\b", "", ""),
             new Feature(22, "'_'|unnamed\\svariables", "", "unused"),
@@ -39,7 +39,7 @@ public final class NewerJava {
             new Feature(21, "null\\sin\\sswitch", "", "if (value == null)"),
             new Feature(
                     21,
-                    SYNTAX,
+                    SYNTAX_ERROR,
                     "\\b(?:instanceof|case)\\s+[A-Z][\\w.]*\\(|\\bcase\\s.*\\swhen\\s",
                     "if (value instanceof Point point)"),
             new Feature(19, "ExecutorService\\scannot.*AutoCloseable", "", "finally { executor.shutdown(); }"),
@@ -57,13 +57,13 @@ public final class NewerJava {
         return advice(error, line, Runtime.version().feature());
     }
 
-    static Optional<String> advice(String error, String line, int running) {
-        return feature(error, line, running)
-                .map(each -> each.older.isEmpty()
-                        ? Texts.of("This needs Java {0}, and this is Java {1}.", each.version, running)
+    static Optional<String> advice(String error, String line, int runningVersion) {
+        return feature(error, line, runningVersion)
+                .map(each -> each.replacement.isEmpty()
+                        ? Texts.of("This needs Java {0}, and this is Java {1}.", each.version, runningVersion)
                         : Texts.of(
                                 "This needs Java {0}, and this is Java {1}. Write something like this instead: {2}",
-                                each.version, running, each.older));
+                                each.version, runningVersion, each.replacement));
     }
 
     /** The version that would compile this line; empty if the error has another cause. */
@@ -71,13 +71,15 @@ public final class NewerJava {
         return feature(error, line, Runtime.version().feature()).map(Feature::version);
     }
 
-    private static Optional<Feature> feature(String error, String line, int running) {
+    private static Optional<Feature> feature(String error, String line, int runningVersion) {
         return ALL.stream()
-                .filter(each -> each.version > running && finds(each.error, error) && finds(each.line, line))
+                .filter(each -> each.version > runningVersion
+                        && containsMatch(each.error, error)
+                        && containsMatch(each.line, line))
                 .findFirst();
     }
 
-    private static boolean finds(String pattern, String text) {
+    private static boolean containsMatch(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).find();
     }
 }

@@ -34,12 +34,12 @@ public final class ProgramWarnings {
     /** Limits the input, because a grader passes untrusted text here, and the time grows faster than linearly. */
     private static final int MAX_LINES = 1500;
 
-    private static final int MAX_PARTS = 500;
+    private static final int MAX_MEMBERS = 500;
     private static final int MAX_NOTES = 3;
 
     private final String text;
-    private final List<String> required;
-    private final List<Code> members = new ArrayList<>();
+    private final List<String> requiredMethods;
+    private final List<ProgramMember> members = new ArrayList<>();
 
     /**
      * A member of the program or of one of its top-level classes.
@@ -47,7 +47,7 @@ public final class ProgramWarnings {
      * @param owner the name of the class that declares the member; empty for a top-level member
      * @param lineOf maps a node of the tree to the index of its line in the text
      */
-    private record Code(Tree tree, String owner, Effects effects, ToIntFunction<Tree> lineOf) {
+    private record ProgramMember(Tree tree, String owner, Effects effects, ToIntFunction<Tree> lineOf) {
         Optional<Declaration> declaration() {
             return Declaration.of(tree, 0, 0);
         }
@@ -62,9 +62,9 @@ public final class ProgramWarnings {
         }
     }
 
-    private ProgramWarnings(String text, List<String> required) {
+    private ProgramWarnings(String text, List<String> requiredMethods) {
         this.text = text;
-        this.required = required;
+        this.requiredMethods = requiredMethods;
         new ProgramSource(text, InputReader.WITHOUT_JSHELL)
                 .placed().stream()
                         .filter(each ->
@@ -104,18 +104,18 @@ public final class ProgramWarnings {
                 .orElse(submission);
     }
 
-    /** @param required the names of the methods that the check calls */
-    static List<CompileProblem> of(String text, List<String> required) {
-        return find(text, required, code -> Stream.concat(code.setUpInMain(), code.replacedMethods()));
+    /** @param requiredMethods the names of the methods that the check calls */
+    static List<CompileProblem> of(String text, List<String> requiredMethods) {
+        return find(text, requiredMethods, code -> Stream.concat(code.setUpInMain(), code.replacedMethods()));
     }
 
     private static List<CompileProblem> find(
-            String text, List<String> required, Function<ProgramWarnings, Stream<CompileProblem>> search) {
+            String text, List<String> requiredMethods, Function<ProgramWarnings, Stream<CompileProblem>> search) {
         try {
             return Stream.of(text)
                     .filter(any -> text.lines().count() <= MAX_LINES)
-                    .map(any -> new ProgramWarnings(text, required))
-                    .filter(code -> code.members.size() <= MAX_PARTS)
+                    .map(any -> new ProgramWarnings(text, requiredMethods))
+                    .filter(code -> code.members.size() <= MAX_MEMBERS)
                     .flatMap(search)
                     .sorted(Comparator.comparingInt(CompileProblem::from))
                     .distinct()
@@ -136,40 +136,44 @@ public final class ProgramWarnings {
             if (tree instanceof ClassTree type) {
                 type.getMembers()
                         .forEach(each -> members.add(
-                                new Code(each, type.getSimpleName().toString(), new Effects(each), lineOf)));
+                                new ProgramMember(each, type.getSimpleName().toString(), new Effects(each), lineOf)));
             } else {
-                members.add(new Code(tree, "", new Effects(tree), lineOf));
+                members.add(new ProgramMember(tree, "", new Effects(tree), lineOf));
             }
         }
     }
 
     private Stream<CompileProblem> setUpInMain() {
-        Set<Code> fromMain = reachedFrom(each -> each.isMethod() && each.name().equals("main"));
-        Set<Code> checked = reachedFrom(each ->
-                !each.isMethod() || (required.isEmpty() ? !fromMain.contains(each) : required.contains(each.name())));
+        Set<ProgramMember> reachedFromMain =
+                reachedFrom(each -> each.isMethod() && each.name().equals("main"));
+        Set<ProgramMember> reachedByCheck = reachedFrom(each -> !each.isMethod()
+                || (requiredMethods.isEmpty()
+                        ? !reachedFromMain.contains(each)
+                        : requiredMethods.contains(each.name())));
         // A method of a class may run although no code mentions it, because a library may call it, as ZooKeeper calls a
         // watcher.
-        Predicate<Code> mayRun = each -> checked.contains(each) || (!each.owner.isEmpty() && !fromMain.contains(each));
+        Predicate<ProgramMember> mayRun =
+                each -> reachedByCheck.contains(each) || (!each.owner.isEmpty() && !reachedFromMain.contains(each));
         Set<String> variables = members.stream()
                 .filter(each -> each.tree instanceof VariableTree)
-                .map(Code::name)
+                .map(ProgramMember::name)
                 .filter(name -> members.stream().filter(mayRun).anyMatch(each -> each.effects.mentions(name)))
                 .collect(Collectors.toSet());
-        Predicate<String> isOnlySetByMain =
-                name -> variables.contains(name) && checked.stream().noneMatch(each -> each.effects.assigns(name));
-        return fromMain.stream()
-                .filter(each -> !checked.contains(each))
-                .flatMap(each -> changedInMain(each, isOnlySetByMain));
+        Predicate<String> isOnlySetByMain = name ->
+                variables.contains(name) && reachedByCheck.stream().noneMatch(each -> each.effects.assigns(name));
+        return reachedFromMain.stream()
+                .filter(each -> !reachedByCheck.contains(each))
+                .flatMap(each -> warningsForChangesInMain(each, isOnlySetByMain));
     }
 
     private Stream<CompileProblem> replacedMethods() {
-        return members.stream().filter(Code::isMethod).flatMap(each -> declaredAgain(each).stream());
+        return members.stream().filter(ProgramMember::isMethod).flatMap(each -> redeclarationWarning(each).stream());
     }
 
     private Stream<CompileProblem> variablesDeclaredTwice() {
         Map<String, Integer> lines = new HashMap<>();
-        List<CompileProblem> found = new ArrayList<>();
-        for (Code each : members) {
+        List<CompileProblem> warnings = new ArrayList<>();
+        for (ProgramMember each : members) {
             int line = each.lineOf.applyAsInt(each.tree) + 1;
             boolean isVariableOfFile = each.owner.isEmpty() && each.tree instanceof VariableTree;
             Integer earlier = isVariableOfFile ? lines.put(each.name(), line) : null;
@@ -177,19 +181,19 @@ public final class ProgramWarnings {
                 String message = Texts.of(
                         "{0} is declared twice, in lines {1} and {2}, so your methods do not get the first one.",
                         each.name(), earlier, line);
-                found.add(CompileProblem.warningAtLine(text, line - 1, message));
+                warnings.add(CompileProblem.warningAtLine(text, line - 1, message));
             }
         }
-        return found.stream();
+        return warnings.stream();
     }
 
-    private Set<Code> reachedFrom(Predicate<Code> isRoot) {
+    private Set<ProgramMember> reachedFrom(Predicate<ProgramMember> isRoot) {
         return Dependencies.reachedFrom(
                 members.stream().filter(isRoot).toList(), members, (user, each) -> user.effects.mentions(each.name()));
     }
 
-    private Stream<CompileProblem> changedInMain(Code method, Predicate<String> isOnlySetByMain) {
-        return method.effects.changed().entrySet().stream()
+    private Stream<CompileProblem> warningsForChangesInMain(ProgramMember method, Predicate<String> isOnlySetByMain) {
+        return method.effects.changedVariables().entrySet().stream()
                 .filter(each -> isOnlySetByMain.test(each.getKey()))
                 .map(each -> {
                     String name = each.getKey();
@@ -206,26 +210,27 @@ public final class ProgramWarnings {
                 });
     }
 
-    private Optional<CompileProblem> declaredAgain(Code upper) {
-        Declaration declared = upper.declaration().orElseThrow();
-        return members.subList(members.indexOf(upper) + 1, members.size()).stream()
-                .filter(lower -> lower.declaration().filter(declared::replaces).isPresent()
-                        && isCallableByCheck(upper)
-                        && isCallableByCheck(lower))
+    private Optional<CompileProblem> redeclarationWarning(ProgramMember earlierMethod) {
+        Declaration declared = earlierMethod.declaration().orElseThrow();
+        return members.subList(members.indexOf(earlierMethod) + 1, members.size()).stream()
+                .filter(laterMethod ->
+                        laterMethod.declaration().filter(declared::replaces).isPresent()
+                                && isCallableByCheck(earlierMethod)
+                                && isCallableByCheck(laterMethod))
                 .reduce((earlier, later) -> later)
-                .map(lower -> warning(
-                        upper,
-                        upper.tree,
+                .map(laterMethod -> warning(
+                        earlierMethod,
+                        earlierMethod.tree,
                         Texts.of(
                                 "{0} is declared again in line {1}, and only that one runs",
-                                declared.label(), lower.lineOf.applyAsInt(lower.tree) + 1),
+                                declared.label(), laterMethod.lineOf.applyAsInt(laterMethod.tree) + 1),
                         Texts.of("Delete the one that you do not want.")));
     }
 
     /** Whether a check could call this method: it is outside classes, or is a required method of a class that no other code uses. */
-    private boolean isCallableByCheck(Code method) {
+    private boolean isCallableByCheck(ProgramMember method) {
         return method.owner.isEmpty()
-                || (required.contains(method.name())
+                || (requiredMethods.contains(method.name())
                         && method.tree instanceof MethodTree tree
                         && tree.getBody() != null
                         && members.stream()
@@ -233,8 +238,8 @@ public final class ProgramWarnings {
                                         !each.owner.equals(method.owner) && each.effects.mentions(method.owner)));
     }
 
-    private CompileProblem warning(Code code, Tree part, String message, String repair) {
+    private CompileProblem warning(ProgramMember code, Tree part, String message, String advice) {
         return CompileProblem.warningAtLine(text, code.lineOf.applyAsInt(part), message)
-                .withAdvice(repair);
+                .withAdvice(advice);
     }
 }

@@ -10,30 +10,30 @@ import quorumbook.repl.engine.result.CompileProblem;
 /** Adds the replacement API to javac's error about a removed client API that older tutorials use. */
 final class RemovedApis {
     /** A removed API. The regular expression {@code line} must match in the source line, and {@code error} in javac's message. */
-    private record Removed(String line, String error, String successor) {
+    private record RemovedApi(String line, String error, String successor) {
         boolean explains(CompileProblem problem) {
             return Pattern.compile(error).matcher(problem.message()).find()
                     && Pattern.compile(line).matcher(problem.lineText()).find();
         }
     }
 
-    private static final List<Removed> ALL = List.of(
-            new Removed(
+    private static final List<RemovedApi> ALL = List.of(
+            new RemovedApi(
                     "\\.poll\\(",
                     "(?:int|long|Integer|Long) cannot be converted to (?:java\\.time\\.)?Duration",
                     "poll(Duration.ofMillis({0}))"),
-            new Removed("\\.close\\(.*TimeUnit", "Duration", "close(Duration.ofSeconds(5))"),
-            new Removed(
+            new RemovedApi("\\.close\\(.*TimeUnit", "Duration", "close(Duration.ofSeconds(5))"),
+            new RemovedApi(
                     "\\.committed\\(",
                     "TopicPartition cannot be converted to|for committed\\(",
                     "committed(Set.of(partition)).get(partition)"),
-            new Removed(
+            new RemovedApi(
                     "\\.sendOffsetsToTransaction\\(",
                     "String cannot be converted to \\S*ConsumerGroupMetadata",
                     "sendOffsetsToTransaction(offsets, consumer.groupMetadata())"),
-            new Removed("\\.alterConfigs\\(", "symbol: +method alterConfigs", "incrementalAlterConfigs(changes)"),
-            new Removed("\\.all\\(", "method all in class \\S*DescribeTopicsResult", "allTopicNames()"),
-            new Removed(
+            new RemovedApi("\\.alterConfigs\\(", "symbol: +method alterConfigs", "incrementalAlterConfigs(changes)"),
+            new RemovedApi("\\.all\\(", "method all in class \\S*DescribeTopicsResult", "allTopicNames()"),
+            new RemovedApi(
                     "\\.values\\(",
                     "(?s)symbol: +method values\\(.*(?:Describe|Delete)TopicsResult",
                     "topicNameValues()"));

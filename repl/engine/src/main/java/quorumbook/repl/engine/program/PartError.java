@@ -69,7 +69,8 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
                         LinkedHashMap::new,
                         Collectors.mapping(PartError::problem, Collectors.toList())))
                 .forEach((part, problems) -> rejections.put(
-                        part, new Result.Rejected(part.text(), Advice.causes(problems, List.of()), Optional.empty())));
+                        part,
+                        new Result.Rejected(part.text(), Advice.rootCauses(problems, List.of()), Optional.empty())));
         return rejections;
     }
 

@@ -29,7 +29,7 @@ public final class TypedMember {
      * @param errors the errors that javac has found in the member, with their positions in its text
      */
     public static Evaluation evaluation(ParsedInput member, String change, List<CompileProblem> errors) {
-        List<CompileProblem> causes = Advice.causes(errors, List.of());
+        List<CompileProblem> causes = Advice.rootCauses(errors, List.of());
         if (!causes.stream().allMatch(TypedMember::mayBeDeclaredLater)) {
             return new Evaluation(List.of(new Result.Rejected(member.text(), causes, Optional.empty())));
         }

@@ -187,7 +187,7 @@ public final class ProgramCompiler {
                 .map(syntax -> List.of(Advice.unbalancedBrace(java.text())
                         .map(each -> program.locate(java, each))
                         .orElse(syntax)))
-                .orElseGet(() -> errors.isEmpty() ? errors : Advice.causes(errors, program.names()));
+                .orElseGet(() -> errors.isEmpty() ? errors : Advice.rootCauses(errors, program.names()));
     }
 
     /** Runs the query on an unfinished class that has all other members, and then the edited member up to the cursor. */

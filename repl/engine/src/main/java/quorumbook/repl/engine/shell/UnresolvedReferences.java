@@ -41,6 +41,6 @@ record UnresolvedReferences(JShell shell) {
     static String describe(DeclarationSnippet snippet, List<String> missing) {
         String clause =
                 Texts.of("{0} cannot be used until {1} is declared", snippet.name(), Texts.join(", and ", missing));
-        return Advice.appended(clause, Advice.aboutMissing(missing).orElse(""));
+        return Advice.withAdvice(clause, Advice.aboutMissing(missing).orElse(""));
     }
 }

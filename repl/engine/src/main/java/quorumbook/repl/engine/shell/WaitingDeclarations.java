@@ -96,7 +96,7 @@ final class WaitingDeclarations {
             } else if (overload.isPresent()) {
                 missing.add(overload.get());
                 mustWaitOutsideJShell = true;
-            } else if (Advice.AFTER_UNRESOLVED.contains(error.getCode().replace("compiler.err.", ""))) {
+            } else if (Advice.FOLLOW_UP_ERROR_CODES.contains(error.getCode().replace("compiler.err.", ""))) {
                 mustWaitOutsideJShell = true;
             } else if (error.getCode().startsWith("compiler.err.unreported.exception")
                     && missing.stream().anyMatch(each -> each.contains("->") || each.startsWith("class "))) {

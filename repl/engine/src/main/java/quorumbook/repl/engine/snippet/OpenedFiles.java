@@ -58,7 +58,7 @@ public final class OpenedFiles {
     /** The first error of a declaration, with its file and line where those are known. */
     String describe(Result.Rejected broken) {
         CompileProblem first = locate(broken.source(), broken.problems().get(0));
-        String error = Advice.appended(CompileProblem.firstErrorOnOneLine(List.of(first)), first.advice());
+        String error = Advice.withAdvice(CompileProblem.firstErrorOnOneLine(List.of(first)), first.advice());
         return first.file().isEmpty()
                 ? Message.of(
                         "the line \"{0}\" does not compile: {1}",
