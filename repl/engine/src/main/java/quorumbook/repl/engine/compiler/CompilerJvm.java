@@ -31,9 +31,9 @@ final class CompilerJvm {
     private final LifecycleLog log;
     private final DataInputStream in;
     private final DataOutputStream out;
-    private volatile boolean ended;
+    private volatile boolean killRequested;
     private volatile boolean timedOut;
-    private volatile boolean killed;
+    private volatile boolean killedExternally;
 
     CompilerJvm(ProcessJvm jvm) {
         this.jvm = jvm;
@@ -47,12 +47,12 @@ final class CompilerJvm {
     record Reply(CompilerResponse response, byte[] content) {}
 
     boolean isAlive() {
-        return !ended && jvm.isAlive();
+        return !killRequested && jvm.isAlive();
     }
 
     /** Whether the JVM died through no fault of the learner's code: it got too little CPU time, or was killed for lack of memory. */
-    boolean wasStarved() {
-        return timedOut || killed;
+    boolean diedFromLackOfResources() {
+        return timedOut || killedExternally;
     }
 
     /** The CPU time that the JVM has used so far. */
@@ -83,13 +83,13 @@ final class CompilerJvm {
                 }
             }
         } catch (IOException e) {
-            killed = !ended && wasKilled();
+            killedExternally = !killRequested && wasKilledExternally();
             kill(KillReason.STREAM_FAILED);
             return Optional.empty();
         }
     }
 
-    private boolean wasKilled() {
+    private boolean wasKilledExternally() {
         try {
             return jvm.awaitEnd(EXIT_MILLIS, TimeUnit.MILLISECONDS)
                     && !jvm.end().observed();
@@ -106,8 +106,8 @@ final class CompilerJvm {
 
     private Reply receive() throws IOException {
         CountDownLatch received = new CountDownLatch(1);
-        Duration before = cpu();
-        DaemonThreads.start("compiler-watch", () -> watch(received, before));
+        Duration cpuAtStart = cpu();
+        DaemonThreads.start("compiler-watch", () -> enforceTimeLimits(received, cpuAtStart));
         try {
             CompilerResponse response = CompilerResponse.values()[in.readByte()];
             return new Reply(response, Wire.readBytes(in));
@@ -116,12 +116,12 @@ final class CompilerJvm {
         }
     }
 
-    private void watch(CountDownLatch received, Duration before) {
+    private void enforceTimeLimits(CountDownLatch received, Duration cpuAtStart) {
         long end = System.nanoTime() + MAX_WALL_TIME.toNanos();
         try {
             while (!received.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 timedOut = System.nanoTime() > end;
-                if (timedOut || cpu().minus(before).compareTo(MAX_CPU) > 0) {
+                if (timedOut || cpu().minus(cpuAtStart).compareTo(MAX_CPU) > 0) {
                     kill(timedOut ? KillReason.REPLY_TIMEOUT : KillReason.LIMIT_EXCEEDED);
                     return;
                 }
@@ -147,7 +147,7 @@ final class CompilerJvm {
 
     void kill(KillReason reason) {
         log.ending(reason);
-        ended = true;
+        killRequested = true;
         jvm.kill();
     }
 }

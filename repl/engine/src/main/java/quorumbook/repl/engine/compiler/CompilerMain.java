@@ -32,7 +32,7 @@ public final class CompilerMain implements AgentLink {
             new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 16));
     private final DataOutputStream out =
             new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16));
-    private Optional<Shell> session = Optional.empty();
+    private Optional<Shell> currentShell = Optional.empty();
 
     private CompilerMain() {}
 
@@ -65,8 +65,8 @@ public final class CompilerMain implements AgentLink {
             throws IOException, NotRunnableException {
         switch (request) {
             case OPEN -> {
-                session.ifPresent(Shell::close);
-                session = Optional.of(
+                currentShell.ifPresent(Shell::close);
+                currentShell = Optional.of(
                         Shell.open(this, Wire.readText(arguments), Wire.readList(arguments, Wire::readText)));
             }
             case ANALYZE -> ShellCodec.piece(reply, shell().analyze(Wire.readText(arguments)));
@@ -75,7 +75,8 @@ public final class CompilerMain implements AgentLink {
                 Wire.writeOptional(reply, shell().preloadEachTime(Wire.readText(arguments)), ShellCodec::result);
             case HAS_PRELOADED -> reply.writeBoolean(shell().hasPreloaded(Wire.readText(arguments)));
             case DROP -> shell().drop(Wire.readText(arguments));
-            case DECLARE_PROGRAM -> ShellCodec.declared(reply, shell().declareProgram(ShellCodec.program(arguments)));
+            case DECLARE_PROGRAM ->
+                ShellCodec.declaredProgram(reply, shell().declareProgram(ShellCodec.program(arguments)));
             case EVALUATE ->
                 Wire.writeOptional(
                         reply,
@@ -84,7 +85,7 @@ public final class CompilerMain implements AgentLink {
             case RETRY_WAITING -> Wire.writeList(reply, shell().retryWaiting(), ShellCodec::result);
             case CAPTURE -> ShellCodec.capture(reply, shell().capture(Wire.readText(arguments)));
             case INITIALIZERS -> Wire.writeList(reply, shell().initializers(), Wire::writeBytes);
-            case UNFINISHED ->
+            case DESCRIBE_UNUSABLE_METHOD ->
                 Wire.writeOptional(reply, shell().describeUnusableMethod(Wire.readText(arguments)), Wire::writeText);
             case COMPILE_ERROR ->
                 Wire.writeOptional(reply, shell().compileError(Wire.readText(arguments)), ShellCodec::result);
@@ -103,14 +104,14 @@ public final class CompilerMain implements AgentLink {
                 Wire.writeList(reply, JavaLevel.refusals(submission, level, libraries, cluster), ShellCodec::refusal);
             }
             case CLOSE -> {
-                session.ifPresent(Shell::close);
-                session = Optional.empty();
+                currentShell.ifPresent(Shell::close);
+                currentShell = Optional.empty();
             }
         }
     }
 
     private Shell shell() {
-        return session.orElseThrow(() -> new IllegalStateException("no session is open"));
+        return currentShell.orElseThrow(() -> new IllegalStateException("no session is open"));
     }
 
     @Override

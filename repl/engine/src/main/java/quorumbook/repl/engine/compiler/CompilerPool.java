@@ -20,7 +20,7 @@ public final class CompilerPool implements AutoCloseable {
     private static final int HEAP_MEGABYTES = 192;
 
     // Guarded by this.
-    private final Deque<CompilerJvm> idle = new ArrayDeque<>();
+    private final Deque<CompilerJvm> idleJvms = new ArrayDeque<>();
     private boolean closed;
 
     /** Opens a shell in a pooled JVM. {@code spec} has the class path, and the launcher that records compiler failures and limits. */
@@ -31,10 +31,10 @@ public final class CompilerPool implements AutoCloseable {
     }
 
     private synchronized CompilerJvm take() {
-        while (!idle.isEmpty()) {
-            CompilerJvm warm = idle.removeLast();
-            if (warm.isAlive()) {
-                return warm;
+        while (!idleJvms.isEmpty()) {
+            CompilerJvm idleJvm = idleJvms.removeLast();
+            if (idleJvm.isAlive()) {
+                return idleJvm;
             }
         }
         try {
@@ -49,7 +49,7 @@ public final class CompilerPool implements AutoCloseable {
         if (closed || !compiler.isAlive()) {
             compiler.kill(KillReason.CLOSED);
         } else {
-            idle.addLast(compiler);
+            idleJvms.addLast(compiler);
         }
     }
 
@@ -67,7 +67,7 @@ public final class CompilerPool implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        idle.forEach(compiler -> compiler.kill(KillReason.CLOSED));
-        idle.clear();
+        idleJvms.forEach(compiler -> compiler.kill(KillReason.CLOSED));
+        idleJvms.clear();
     }
 }

@@ -98,12 +98,12 @@ final class RemoteShell implements Shell {
     }
 
     @Override
-    public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
+    public Optional<Result> evaluate(String snippetSource, String wholeInput, int offset) {
         Optional<byte[]> reply = snippetSource.length() > MAX_SOURCE_LENGTH
                 ? abandon()
                 : request(CompilerRequest.EVALUATE, out -> {
                     Wire.writeText(out, snippetSource);
-                    Wire.writeText(out, whole);
+                    Wire.writeText(out, wholeInput);
                     out.writeInt(offset);
                 });
         return reply.isPresent()
@@ -114,7 +114,7 @@ final class RemoteShell implements Shell {
     @Override
     public DeclaredProgram declareProgram(ProgramDraft program) {
         return request(CompilerRequest.DECLARE_PROGRAM, out -> ShellCodec.program(out, program))
-                .map(reply -> read(reply, ShellCodec::declared))
+                .map(reply -> read(reply, ShellCodec::declaredProgram))
                 .orElse(DeclaredProgram.NONE);
     }
 
@@ -147,7 +147,8 @@ final class RemoteShell implements Shell {
 
     @Override
     public Optional<String> describeUnusableMethod(String source) {
-        return requestWithText(CompilerRequest.UNFINISHED, source, in -> Wire.readOptional(in, Wire::readText))
+        return requestWithText(
+                        CompilerRequest.DESCRIBE_UNUSABLE_METHOD, source, in -> Wire.readOptional(in, Wire::readText))
                 .orElse(Optional.empty());
     }
 
@@ -247,7 +248,7 @@ final class RemoteShell implements Shell {
     private <T> Optional<T> abandon() {
         abandoned = true;
         compiler.kill(KillReason.COMPILATION_FAILED);
-        if (compiler.wasStarved()) {
+        if (compiler.diedFromLackOfResources()) {
             launcher.failed(
                     "could not be told what to run: the machine does not have the time or the memory to compile it");
         } else {

@@ -42,7 +42,7 @@ final class ShellCodec {
                 new Connections(Wire.readText(in), Wire.readText(in), Map.of()));
     }
 
-    static void declared(DataOutput out, DeclaredProgram program) throws IOException {
+    static void declaredProgram(DataOutput out, DeclaredProgram program) throws IOException {
         Wire.writeList(out, program.members(), Wire::writeText);
         Wire.writeList(out, program.trialLines(), (to, each) -> {
             to.writeInt(each.line());
@@ -55,7 +55,7 @@ final class ShellCodec {
         });
     }
 
-    static DeclaredProgram declared(DataInput in) throws IOException {
+    static DeclaredProgram declaredProgram(DataInput in) throws IOException {
         return new DeclaredProgram(
                 Wire.readList(in, Wire::readText),
                 Wire.readList(
