@@ -43,28 +43,29 @@ public record CallTarget(String input, String name, Kind kind, List<Method> meth
                 .ifPresentOrElse(
                         sources -> sources.files().forEach(file -> trees.addAll(file.types())),
                         () -> ParsedMembers.of(input).first(Tree.class).ifPresent(trees::add));
-        List<CallTarget> found = new ArrayList<>();
+        List<CallTarget> targets = new ArrayList<>();
         for (Tree tree : trees) {
             if (tree instanceof ClassTree type) {
-                found.add(new CallTarget(
+                targets.add(new CallTarget(
                         input, type.getSimpleName().toString(), kindOf(type), methodsOf(type, trees), errors));
             } else if (tree instanceof MethodTree method && method.getReturnType() != null) {
-                found.add(new CallTarget(
+                targets.add(new CallTarget(
                         input, method.getName().toString(), Kind.METHOD, List.of(Method.of(method)), errors));
             }
         }
-        return found;
+        return targets;
     }
 
-    Optional<Method> method(String wanted, int arguments) {
+    Optional<Method> method(String methodName, int arguments) {
         return methods.stream()
-                .filter(each -> each.name().equals(wanted) && (each.parameters() == arguments || each.isVarargs()))
+                .filter(each -> each.name().equals(methodName) && (each.parameters() == arguments || each.isVarargs()))
                 .findFirst();
     }
 
     private static Kind kindOf(ClassTree type) {
-        List<MethodTree> constructors =
-                members(type).filter(each -> each.getReturnType() == null).toList();
+        List<MethodTree> constructors = declaredMethods(type)
+                .filter(each -> each.getReturnType() == null)
+                .toList();
         boolean isConcrete = type.getKind() == Tree.Kind.CLASS
                 && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT);
         return isConcrete
@@ -78,7 +79,7 @@ public record CallTarget(String input, String name, Kind kind, List<Method> meth
     /** The type's methods that are not private, including those that it inherits from a class of the same input. */
     private static List<Method> methodsOf(ClassTree type, List<Tree> all) {
         List<Method> methods = new ArrayList<>();
-        members(type)
+        declaredMethods(type)
                 .filter(each -> !each.getModifiers().getFlags().contains(Modifier.PRIVATE))
                 .map(Method::of)
                 .forEach(methods::add);
@@ -92,7 +93,7 @@ public record CallTarget(String input, String name, Kind kind, List<Method> meth
         return methods;
     }
 
-    private static Stream<MethodTree> members(ClassTree type) {
+    private static Stream<MethodTree> declaredMethods(ClassTree type) {
         return type.getMembers().stream().filter(MethodTree.class::isInstance).map(MethodTree.class::cast);
     }
 }

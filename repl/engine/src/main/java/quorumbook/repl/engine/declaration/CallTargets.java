@@ -55,11 +55,13 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
     }
 
     private Optional<CallTarget> target(Invocation invocation) {
-        return declarations.stream().filter(each -> offers(each, invocation)).min(Comparator.comparing(this::isHelper));
+        return declarations.stream()
+                .filter(each -> mayDeclareMethod(each, invocation))
+                .min(Comparator.comparing(this::isHelper));
     }
 
     /** A syntax error can hide a class's methods from the parser, so source files with errors match if they contain the method's name. */
-    private static boolean offers(CallTarget declaration, Invocation invocation) {
+    private static boolean mayDeclareMethod(CallTarget declaration, Invocation invocation) {
         return declaration.method(invocation.name(), invocation.arguments()).isPresent()
                 || (!declaration.errors().isEmpty()
                         && JavaSources.of(declaration.input()).isPresent()
@@ -88,16 +90,17 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
 
     /** Finds a declaration that the target uses and whose newer version did not compile. A .java file cannot depend on snippets. */
     private Optional<CallTarget> brokenDependency(CallTarget target) {
-        List<Definition> usable = declarations.stream()
+        List<Definition> compiledDefinitions = declarations.stream()
                 .filter(each -> each.errors().isEmpty()
                         && (JavaSources.of(target.input()).isEmpty()
                                 || each.input().equals(target.input())))
                 .map(each -> new Definition(each.input(), List.of(each.name())))
                 .toList();
-        List<Definition> used = Definition.usedBy(target.input(), usable);
+        List<Definition> usedDefinitions = Definition.usedBy(target.input(), compiledDefinitions);
         return declarations.stream()
                 .filter(each -> !each.errors().isEmpty())
-                .filter(each -> used.stream().anyMatch(old -> old.names().contains(each.name())))
+                .filter(each ->
+                        usedDefinitions.stream().anyMatch(old -> old.names().contains(each.name())))
                 .filter(each -> each.kind() != CallTarget.Kind.METHOD
                         || declarations.stream()
                                 .anyMatch(old ->
@@ -126,13 +129,13 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
         String asExpression = "{ Object value = ";
         String prefix = ParsedMembers.of(asExpression + call + "\n;}").hasErrors() ? "{" : asExpression;
         ParsedMembers parsed = ParsedMembers.of(prefix + call + "\n;}");
-        List<Invocation> found = new ArrayList<>();
+        List<Invocation> invocations = new ArrayList<>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
                 if (tree.getMethodSelect() instanceof IdentifierTree method
                         && !Predefined.NAMES.contains(method.getName().toString())) {
-                    found.add(new Invocation(
+                    invocations.add(new Invocation(
                             method.getName().toString(),
                             tree.getArguments().size(),
                             parsed.start(method) - prefix.length()));
@@ -140,7 +143,7 @@ public record CallTargets(List<CallTarget> declarations, List<String> fields) {
                 return super.visitMethodInvocation(tree, null);
             }
         }.scan(parsed.members(), null);
-        found.sort(Comparator.comparingInt(Invocation::offset).reversed());
-        return found;
+        invocations.sort(Comparator.comparingInt(Invocation::offset).reversed());
+        return invocations;
     }
 }

@@ -17,10 +17,10 @@ import quorumbook.repl.input.MainMethod;
 
 /** The learner's inputs in the order in which they were last entered, with the errors of those that did not compile. */
 public final class DeclarationLog {
-    private final Map<String, List<CompileProblem>> errors = new LinkedHashMap<>();
+    private final Map<String, List<CompileProblem>> errorsByInput = new LinkedHashMap<>();
 
     /** A cache of each input's declarations. It is filled on demand, so that entering a snippet costs no extra parsing. */
-    private final Map<String, List<CallTarget>> parsed = new HashMap<>();
+    private final Map<String, List<CallTarget>> declarationsByInput = new HashMap<>();
 
     private boolean errorWasJustShown;
 
@@ -29,14 +29,15 @@ public final class DeclarationLog {
                 ? rejected.problems().stream().filter(CompileProblem::isError).toList()
                 : List.of();
         errorWasJustShown |= !problems.isEmpty();
-        parsed.remove(input);
-        errors.remove(input);
-        errors.put(input, problems);
+        declarationsByInput.remove(input);
+        errorsByInput.remove(input);
+        errorsByInput.put(input, problems);
     }
 
     public boolean forgetErrorsOf(String name) {
-        return errors.keySet()
-                .removeAll(current(List.of()).stream()
+        return errorsByInput
+                .keySet()
+                .removeAll(currentDeclarations(List.of()).stream()
                         .filter(each -> each.name().equals(name))
                         .map(CallTarget::input)
                         .toList());
@@ -44,36 +45,39 @@ public final class DeclarationLog {
 
     /** Forgets all inputs except these. */
     public void retain(List<String> inputs) {
-        errors.keySet().retainAll(inputs);
-        parsed.keySet().retainAll(inputs);
+        errorsByInput.keySet().retainAll(inputs);
+        declarationsByInput.keySet().retainAll(inputs);
     }
 
-    /** Forgets the inputs that are not in {@code active}, but retains inputs with errors that no later declaration has corrected. */
-    public void forgetReplaced(List<String> active) {
-        retain(Stream.concat(active.stream(), current(active).stream().map(CallTarget::input))
+    /** Forgets the inputs that are not in {@code activeInputs}, but retains inputs with errors that no later declaration has corrected. */
+    public void forgetReplaced(List<String> activeInputs) {
+        retain(Stream.concat(
+                        activeInputs.stream(),
+                        currentDeclarations(activeInputs).stream().map(CallTarget::input))
                 .toList());
     }
 
     public void moveToEnd(String input) {
-        Optional.ofNullable(errors.remove(input)).ifPresent(problems -> errors.put(input, problems));
+        Optional.ofNullable(errorsByInput.remove(input)).ifPresent(problems -> errorsByInput.put(input, problems));
     }
 
     public Comparator<String> oldestFirst() {
-        return Comparator.comparingInt(List.copyOf(errors.keySet())::indexOf);
+        return Comparator.comparingInt(List.copyOf(errorsByInput.keySet())::indexOf);
     }
 
     /** The active declarations, and the declarations that failed to compile and were not corrected later. The latest comes first. */
-    private List<CallTarget> current(List<String> active) {
+    private List<CallTarget> currentDeclarations(List<String> activeInputs) {
         List<CallTarget> current = new ArrayList<>();
-        errors.forEach((input, problems) -> {
-            if (input.contains("{") && (active.contains(input) || !problems.isEmpty())) {
-                List<CallTarget> next = parsed.computeIfAbsent(input, key -> CallTarget.in(input, problems));
-                Set<String> corrected = current.stream()
+        errorsByInput.forEach((input, problems) -> {
+            if (input.contains("{") && (activeInputs.contains(input) || !problems.isEmpty())) {
+                List<CallTarget> next =
+                        declarationsByInput.computeIfAbsent(input, key -> CallTarget.in(input, problems));
+                Set<String> correctedInputs = current.stream()
                         .filter(old -> !old.errors().isEmpty()
                                 && next.stream().anyMatch(each -> each.name().equals(old.name())))
                         .map(CallTarget::input)
                         .collect(Collectors.toSet());
-                current.removeIf(old -> corrected.contains(old.input()));
+                current.removeIf(old -> correctedInputs.contains(old.input()));
                 current.addAll(0, next);
             }
         });
@@ -83,25 +87,26 @@ public final class DeclarationLog {
     /**
      * The declarations that a check's call may refer to.
      *
-     * @param active the inputs that are still in effect
+     * @param activeInputs the inputs that are still in effect
      * @param fields the active inputs that declare fields of a program
      */
-    public CallTargets targets(List<String> active, List<String> fields) {
-        return new CallTargets(current(active), fields);
+    public CallTargets targets(List<String> activeInputs, List<String> fields) {
+        return new CallTargets(currentDeclarations(activeInputs), fields);
     }
 
     /** Refuses to run the {@code main} of a class whose latest version did not compile. Errors that were just shown are not repeated. */
-    public Optional<Result> refuseMain(String snippet, Supplier<List<String>> active) {
+    public Optional<Result> refuseMain(String snippet, Supplier<List<String>> activeInputs) {
         Optional<MainMethod.Call> call = MainMethod.Call.of(snippet);
         if (call.isEmpty()) {
             return Optional.empty();
         }
-        boolean isSilent = errorWasJustShown;
+        boolean omitsErrors = errorWasJustShown;
         errorWasJustShown = false;
-        return current(active.get()).stream()
+        return currentDeclarations(activeInputs.get()).stream()
                 .filter(each -> each.name().equals(call.get().topLevelType())
                         && !each.errors().isEmpty())
                 .findFirst()
-                .map(broken -> new Result.Rejected(snippet, isSilent ? List.of() : broken.errors(), Optional.empty()));
+                .map(broken ->
+                        new Result.Rejected(snippet, omitsErrors ? List.of() : broken.errors(), Optional.empty()));
     }
 }

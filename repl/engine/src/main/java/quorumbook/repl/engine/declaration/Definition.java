@@ -16,19 +16,19 @@ public record Definition(String source, List<String> names) {
      * many but never too few.
      */
     public static List<Definition> usedBy(String source, List<Definition> all) {
-        Map<Definition, Set<String>> words = new HashMap<>();
+        Map<Definition, Set<String>> mentionedNames = new HashMap<>();
         Set<Definition> used = Dependencies.reachedFrom(
                 List.of(new Definition(source, List.of())),
                 all,
-                (user, each) -> each.isNamedBy(words.computeIfAbsent(user, Definition::words)));
+                (user, each) -> each.isNamedBy(mentionedNames.computeIfAbsent(user, Definition::mentionedNames)));
         return all.stream().filter(used::contains).toList();
     }
 
-    private Set<String> words() {
+    private Set<String> mentionedNames() {
         return new JavaWords(source).names().collect(Collectors.toSet());
     }
 
-    private boolean isNamedBy(Set<String> words) {
-        return names.stream().anyMatch(name -> words.contains(name) || name.endsWith("*"));
+    private boolean isNamedBy(Set<String> mentionedNames) {
+        return names.stream().anyMatch(name -> mentionedNames.contains(name) || name.endsWith("*"));
     }
 }
