@@ -10,7 +10,7 @@ import quorumbook.agent.worker.ClientTrace;
 /** Makes the learner's classes create Kafka clients that record their calls, and report each sleep to {@link ClientTrace}. */
 final class ClientTracing extends ClassVisitor {
     /** The traced subclass of each client class. Both classes are given as strings, so that Kafka's classes are not loaded here. */
-    private static final Map<String, String> TRACED = Map.of(
+    private static final Map<String, String> TRACED_SUBCLASSES = Map.of(
             "org/apache/kafka/clients/producer/KafkaProducer", "quorumbook/agent/trace/TracedProducer",
             "org/apache/kafka/clients/consumer/KafkaConsumer", "quorumbook/agent/trace/TracedConsumer",
             "org/apache/kafka/clients/consumer/KafkaShareConsumer", "quorumbook/agent/trace/TracedShareConsumer");
@@ -20,7 +20,7 @@ final class ClientTracing extends ClassVisitor {
     }
 
     private static String traced(String type) {
-        return TRACED.getOrDefault(type, type);
+        return TRACED_SUBCLASSES.getOrDefault(type, type);
     }
 
     @Override

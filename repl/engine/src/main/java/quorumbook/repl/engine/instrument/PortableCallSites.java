@@ -9,7 +9,7 @@ import quorumbook.agent.instrument.PortableCalls;
 
 /** Makes the learner's classes call the methods of {@link PortableCalls} in place of the JDK's methods of the same name. */
 final class PortableCallSites extends ClassVisitor {
-    private static final Set<String> REPLACED = Set.of(
+    private static final Set<String> REPLACED_METHODS = Set.of(
             "java/lang/ProcessHandle.pid",
             "java/lang/management/RuntimeMXBean.getPid",
             "java/lang/management/RuntimeMXBean.getName",
@@ -25,7 +25,7 @@ final class PortableCallSites extends ClassVisitor {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
             @Override
             public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
-                if (REPLACED.contains(owner + "." + method)) {
+                if (REPLACED_METHODS.contains(owner + "." + method)) {
                     String withReceiver =
                             opcode == Opcodes.INVOKESTATIC ? type : "(L" + owner + ";" + type.substring(1);
                     super.visitMethodInsn(

@@ -11,7 +11,7 @@ import quorumbook.agent.instrument.ProgramResources;
 /** Makes the learner's classes report each thread, client, executor and shutdown hook that they create to {@link ProgramResources}. */
 final class ResourceTracking extends ClassVisitor {
 
-    private static final Set<String> CONSTRUCTED = Set.of(
+    private static final Set<String> TRACKED_TYPES = Set.of(
             "org/apache/kafka/clients/consumer/KafkaConsumer",
             "org/apache/kafka/clients/consumer/KafkaShareConsumer",
             "org/apache/kafka/clients/producer/KafkaProducer",
@@ -35,7 +35,7 @@ final class ResourceTracking extends ClassVisitor {
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         return new MethodVisitor(api, super.visitMethod(access, name, descriptor, signature, thrown)) {
             /** The number of {@code new} instructions that await their constructor call. At 0, a constructor call is {@code super(…)}. */
-            private int uninitialized;
+            private int pendingConstructions;
 
             @Override
             public void visitCode() {
@@ -47,8 +47,8 @@ final class ResourceTracking extends ClassVisitor {
 
             @Override
             public void visitTypeInsn(int opcode, String type) {
-                if (opcode == Opcodes.NEW && CONSTRUCTED.contains(type)) {
-                    uninitialized++;
+                if (opcode == Opcodes.NEW && TRACKED_TYPES.contains(type)) {
+                    pendingConstructions++;
                 }
                 super.visitTypeInsn(opcode, type);
             }
@@ -62,13 +62,13 @@ final class ResourceTracking extends ClassVisitor {
                     reportReceiver(method + type);
                 }
                 super.visitMethodInsn(opcode, owner, method, type, isInterface);
-                boolean constructs = method.equals("<init>") && CONSTRUCTED.contains(owner);
-                if (constructs && uninitialized == 0) {
+                boolean constructs = method.equals("<init>") && TRACKED_TYPES.contains(owner);
+                if (constructs && pendingConstructions == 0) {
                     visitVarInsn(Opcodes.ALOAD, 0);
                     trackTopOfStack();
                     visitInsn(Opcodes.POP);
                 } else if (constructs) {
-                    uninitialized--;
+                    pendingConstructions--;
                     trackTopOfStack();
                 } else if (FACTORY.matcher(owner + "." + method).matches()) {
                     trackTopOfStack();

@@ -38,8 +38,8 @@ final class StopChecks extends ClassVisitor {
              */
             @Override
             public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String caught) {
-                boolean cleansUp = caught == null || caught.equals(Type.getInternalName(Throwable.class));
-                if (!cleansUp && checker == CodeVersions.class) {
+                boolean isFinallyOrCatchAll = caught == null || caught.equals(Type.getInternalName(Throwable.class));
+                if (!isFinallyOrCatchAll && checker == CodeVersions.class) {
                     catchBlocks.add(handler);
                 }
                 super.visitTryCatchBlock(start, end, handler, caught);
