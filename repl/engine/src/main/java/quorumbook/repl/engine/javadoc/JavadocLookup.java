@@ -16,7 +16,7 @@ public final class JavadocLookup {
     private static final int ROWS = 20;
 
     private static final int COLUMNS = 76;
-    private static final int MAX_TEXT = 900;
+    private static final int MAX_TEXT_LENGTH = 900;
 
     private final SourceCodeAnalysis analysis;
     private final SourceJars sources;
@@ -57,7 +57,7 @@ public final class JavadocLookup {
                 .flatMap(each -> each.signatures().stream())
                 .mapToInt(signature -> signature.length() / COLUMNS + 1)
                 .sum();
-        return Math.min(MAX_TEXT, (ROWS - rows) * COLUMNS) / Math.max(1, all.size());
+        return Math.min(MAX_TEXT_LENGTH, (ROWS - rows) * COLUMNS) / Math.max(1, all.size());
     }
 
     /** The Javadoc from JShell, or else from the source jars. JShell finds only the JDK's, and only if the JDK has its sources. */
