@@ -45,7 +45,7 @@ public final class ChildJvm implements AutoCloseable {
     private volatile boolean closing;
     private volatile CpuReading cpu = new CpuReading(System.nanoTime(), Duration.ZERO);
 
-    private record CpuReading(long at, Duration used) {}
+    private record CpuReading(long readAtNanos, Duration used) {}
 
     private ChildJvm(SandboxedJvm jvm, JvmLauncher launcher, JvmListener listener, LifecycleLog log) {
         this.jvm = jvm;
@@ -77,7 +77,7 @@ public final class ChildJvm implements AutoCloseable {
 
     /** The CPU time that the JVM has used, without its child processes. Zero if it cannot be read on this machine. */
     public Duration cpu() {
-        if (System.nanoTime() - cpu.at() > CPU_MAX_AGE_NANOS) {
+        if (System.nanoTime() - cpu.readAtNanos() > CPU_MAX_AGE_NANOS) {
             Duration used = ProcessHandle.of(Math.max(0, pid()))
                     .flatMap(process -> process.info().totalCpuDuration())
                     .orElse(Duration.ZERO);
@@ -167,9 +167,9 @@ public final class ChildJvm implements AutoCloseable {
         }
         // A sandboxed JVM may have stopped reading its input. Write on another thread, so that the caller stays free to
         // kill the JVM.
-        Thread writing = DaemonThreads.start("child-jvm-stop", this::writeStop);
+        Thread writerThread = DaemonThreads.start("child-jvm-stop", this::writeStop);
         try {
-            writing.join(STOP_WRITE_MILLIS);
+            writerThread.join(STOP_WRITE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -308,15 +308,15 @@ public final class ChildJvm implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         gateway.close();
-        Optional<ResourceLimit> reached = enforcer.reached().or(end::limit);
-        reached.ifPresent(launcher::limitReached);
-        boolean killedExternally = !end.observed() && reached.isEmpty();
+        Optional<ResourceLimit> exceededLimit = enforcer.exceededLimit().or(end::limit);
+        exceededLimit.ifPresent(launcher::limitReached);
+        boolean killedExternally = !end.observed() && exceededLimit.isEmpty();
         JvmExit exit = new JvmExit(
                 end.status(),
                 exchange.hasGreeted(),
                 dispatcher.isShuttingDown(),
                 dispatcher.stderr().toString(),
-                reached,
+                exceededLimit,
                 killedExternally);
         log.ended(exit.description());
         if (!closing && !exit.orderly() && !exit.stderr().isBlank()) {

@@ -16,22 +16,22 @@ import quorumbook.labs.await.Patient;
 
 /** Lets callers wait for a JVM's greeting (its signal that it has started), for the reply to the current command, and for its exit. */
 final class CommandExchange {
-    private final CompletableFuture<Boolean> greeted = new CompletableFuture<>();
-    private final CompletableFuture<JvmExit> ended = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> greetingReceived = new CompletableFuture<>();
+    private final CompletableFuture<JvmExit> exitFuture = new CompletableFuture<>();
     private volatile Optional<CompletableFuture<byte[]>> pendingReply = Optional.empty();
 
     void recordGreeting() {
-        greeted.complete(true);
+        greetingReceived.complete(true);
     }
 
     boolean hasGreeted() {
-        return greeted.getNow(false);
+        return greetingReceived.getNow(false);
     }
 
     /** Waits for the greeting. Returns false if the JVM exited without sending it. */
     boolean awaitGreeting(int seconds) throws TimeoutException {
         try {
-            return Patient.get(greeted, seconds, TimeUnit.SECONDS);
+            return Patient.get(greetingReceived, seconds, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         }
@@ -47,7 +47,7 @@ final class CommandExchange {
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         pendingReply = Optional.of(reply);
         send.run();
-        if (ended.isDone()) {
+        if (exitFuture.isDone()) {
             reply.cancel(false);
         }
         try {
@@ -59,7 +59,7 @@ final class CommandExchange {
         }
     }
 
-    void replied(byte[] reply) {
+    void recordReply(byte[] reply) {
         pendingReply.ifPresent(each -> {
             logIfBroken(reply);
             each.complete(reply);
@@ -79,21 +79,21 @@ final class CommandExchange {
 
     /** Records the exit. Returns true if a caller was waiting for a reply; that caller gets an exception. */
     boolean recordExit(JvmExit exit) {
-        ended.complete(exit);
-        greeted.complete(false);
+        exitFuture.complete(exit);
+        greetingReceived.complete(false);
         Optional<CompletableFuture<byte[]>> unanswered = pendingReply;
         unanswered.ifPresent(reply -> reply.cancel(false));
         return unanswered.isPresent();
     }
 
     boolean hasEnded() {
-        return ended.isDone();
+        return exitFuture.isDone();
     }
 
     /** Waits until the JVM has exited, and returns how it exited. */
     JvmExit awaitExit() {
         try {
-            return Patient.get(ended);
+            return Patient.get(exitFuture);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         }

@@ -74,13 +74,13 @@ final class FrameDispatcher {
             if (!enforcer.limits().hasNetwork() && exchange.hasGreeted()) {
                 // The agent writes only complete frames of moderate length, so the learner's code forged the unreadable
                 // frame.
-                enforcer.exceeded(ResourceLimit.OUTPUT);
+                enforcer.killForExceeding(ResourceLimit.OUTPUT);
             }
         }
     }
 
     private void dispatch(Frame frame) throws IOException {
-        if (enforcer.isEnding()) {
+        if (enforcer.isJvmBeingKilled()) {
             return;
         }
         if (frame.channel() == Channel.TUNNEL) {
@@ -91,7 +91,7 @@ final class FrameDispatcher {
             return;
         }
         switch (frame.channel()) {
-            case REPLY -> exchange.replied(frame.payload());
+            case REPLY -> exchange.recordReply(frame.payload());
             case OUT -> listener.out(out.decode(frame.payload()));
             case ERR -> listener.err(err.decode(frame.payload()));
             case EVENT -> notice(new String(frame.payload(), StandardCharsets.UTF_8));
@@ -99,7 +99,7 @@ final class FrameDispatcher {
             case INPUT_REQUEST -> enforcer.require(requests.requestInput(), ResourceLimit.OUTPUT);
             case RESULT -> listener.result(InstanceResult.read(frame.payload()));
             case LOG -> log(LogBatch.read(frame.payload()));
-            case THREADS -> enforcer.note(ResourceLimit.PROCESSES);
+            case THREADS -> enforcer.recordSandboxLimit(ResourceLimit.PROCESSES);
             case SHUTDOWN -> beginShutdown();
             default -> throw new IOException("not for a workbook: " + frame.channel());
         }
@@ -107,7 +107,7 @@ final class FrameDispatcher {
 
     private void log(LogBatch batch) {
         if (!enforcer.limits().hasNetwork()) {
-            batch.entries().stream().flatMap(LimitErrors::causesOf).forEach(enforcer::note);
+            batch.entries().stream().flatMap(LimitErrors::causesOf).forEach(enforcer::recordSandboxLimit);
         }
         listener.log(batch);
     }

@@ -15,7 +15,7 @@ public interface JvmListener {
     default void err(String text) {}
 
     /** The next line of standard input, without its terminator; empty at the end of input. May block. */
-    default Optional<String> line() {
+    default Optional<String> readLine() {
         return Optional.empty();
     }
 

@@ -25,7 +25,7 @@ final class LimitEnforcer {
     private long logBytes;
     // Used only by the thread that reads standard error.
     private long stderrBytes;
-    private volatile Optional<ResourceLimit> limit = Optional.empty();
+    private volatile Optional<ResourceLimit> exceededLimit = Optional.empty();
     private volatile boolean disabled;
 
     /** @param kill ends the JVM at once */
@@ -49,8 +49,8 @@ final class LimitEnforcer {
     }
 
     /** Whether the JVM is being killed. Its remaining frames, which may be many, are then dropped. */
-    boolean isEnding() {
-        return disabled || limit.isPresent();
+    boolean isJvmBeingKilled() {
+        return disabled || exceededLimit.isPresent();
     }
 
     /** Counts the frame, and returns whether it is within the limits. */
@@ -64,7 +64,7 @@ final class LimitEnforcer {
         outputBytes += cost;
         long before = attemptBytes.getAndAdd(cost);
         if (before <= JvmLimits.SANDBOX.maxOutputBytes() && before + cost > JvmLimits.SANDBOX.maxOutputBytes()) {
-            note(ResourceLimit.OUTPUT);
+            recordSandboxLimit(ResourceLimit.OUTPUT);
         }
         return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
     }
@@ -75,8 +75,8 @@ final class LimitEnforcer {
     }
 
     /** Records that a sandbox's limit was reached, without killing the JVM. */
-    void note(ResourceLimit reached) {
-        launcher.limitReached(reached);
+    void recordSandboxLimit(ResourceLimit reachedLimit) {
+        launcher.limitReached(reachedLimit);
     }
 
     /** Counts traffic that is tunnelled between the JVM and the servers. {@code TunnelGateway.receive} defines the cost. */
@@ -90,22 +90,22 @@ final class LimitEnforcer {
     }
 
     /** Kills the JVM if {@code withinLimit} is false. Returns {@code withinLimit}. */
-    boolean require(boolean withinLimit, ResourceLimit otherwise) {
+    boolean require(boolean withinLimit, ResourceLimit checkedLimit) {
         if (!withinLimit) {
-            exceeded(otherwise);
+            killForExceeding(checkedLimit);
         }
         return withinLimit;
     }
 
-    synchronized void exceeded(ResourceLimit what) {
-        if (limit.isEmpty()) {
-            limit = Optional.of(what);
+    synchronized void killForExceeding(ResourceLimit resourceLimit) {
+        if (exceededLimit.isEmpty()) {
+            exceededLimit = Optional.of(resourceLimit);
             kill.run();
         }
     }
 
     /** The first limit that was exceeded. */
-    Optional<ResourceLimit> reached() {
-        return limit;
+    Optional<ResourceLimit> exceededLimit() {
+        return exceededLimit;
     }
 }

@@ -18,7 +18,7 @@ final class RequestHandler {
     private final JvmListener listener;
     private final int maxPending;
     private final Runnable onWriteFailure;
-    private final AtomicInteger pending = new AtomicInteger();
+    private final AtomicInteger pendingCount = new AtomicInteger();
     private volatile Optional<InputRequest> pendingInput = Optional.empty();
 
     /** @param onWriteFailure is run when a line cannot be sent to the JVM */
@@ -31,14 +31,14 @@ final class RequestHandler {
 
     /** Delivers a report to the listener. Returns false if too many requests are pending. */
     boolean report(byte[] payload) {
-        return startIfRoom(() -> deliver(payload), "child-jvm-report");
+        return startIfBelowLimit(() -> deliver(payload), "child-jvm-report");
     }
 
     /** Asks the listener for a line of standard input. Returns false if too many requests are pending. */
     boolean requestInput() {
         InputRequest request = new InputRequest();
         pendingInput = Optional.of(request);
-        return startIfRoom(request::answer, "child-jvm-input");
+        return startIfBelowLimit(request::answer, "child-jvm-input");
     }
 
     /** Cancels the pending request for a line. */
@@ -46,15 +46,15 @@ final class RequestHandler {
         pendingInput.ifPresent(InputRequest::cancel);
     }
 
-    private boolean startIfRoom(Runnable work, String name) {
-        if (pending.incrementAndGet() > maxPending) {
+    private boolean startIfBelowLimit(Runnable work, String name) {
+        if (pendingCount.incrementAndGet() > maxPending) {
             return false;
         }
         DaemonThreads.start(name, () -> {
             try {
                 work.run();
             } finally {
-                pending.decrementAndGet();
+                pendingCount.decrementAndGet();
             }
         });
         return true;
@@ -99,7 +99,7 @@ final class RequestHandler {
             if (!begin()) {
                 return;
             }
-            Optional<String> line = listener.line();
+            Optional<String> line = listener.readLine();
             if (line.isEmpty() && isCancelled()) {
                 // Send nothing for a cancelled request, or the JVM's next read would get this end of input by mistake.
                 return;

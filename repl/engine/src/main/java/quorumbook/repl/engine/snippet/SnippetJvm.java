@@ -257,7 +257,7 @@ final class SnippetJvm implements AutoCloseable {
         }
 
         @Override
-        public Optional<String> line() {
+        public Optional<String> readLine() {
             return output.readLine("input> ");
         }
 

@@ -352,7 +352,7 @@ public final class KafkaTools implements AutoCloseable {
         }
 
         @Override
-        public Optional<String> line() {
+        public Optional<String> readLine() {
             return input.next().get();
         }
 

@@ -49,8 +49,8 @@ final class ToolsJvm implements JvmListener {
     }
 
     @Override
-    public Optional<String> line() {
-        return listener.line();
+    public Optional<String> readLine() {
+        return listener.readLine();
     }
 
     @Override
