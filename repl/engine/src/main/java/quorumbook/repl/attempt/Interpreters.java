@@ -107,7 +107,7 @@ public final class Interpreters implements AutoCloseable {
                 output,
                 resources.warmPool(),
                 () -> LearnerJava.open(LearnerArchive.settings().withLauncher(launcher), output),
-                launcher::trouble,
+                launcher::firstFailure,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty(),
                 List.of(launcher, resources.workers()));
@@ -131,7 +131,7 @@ public final class Interpreters implements AutoCloseable {
                 onScreen,
                 WorkerJvmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, app.compilers()),
-                sandbox.launcher()::trouble,
+                sandbox.launcher()::firstFailure,
                 new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
                 Optional.of(sandbox),
                 List.of());
@@ -162,13 +162,13 @@ public final class Interpreters implements AutoCloseable {
     /** The sandbox limits that were exceeded without a sandbox since the last call. Always empty in a sandbox. */
     Set<ResourceLimit> takeUnenforcedLimits() {
         Set<ResourceLimit> limits = EnumSet.noneOf(ResourceLimit.class);
-        launchersOutsideSandbox.forEach(launcher -> limits.addAll(launcher.takeLimits()));
+        launchersOutsideSandbox.forEach(launcher -> limits.addAll(launcher.takeReachedLimits()));
         return limits;
     }
 
     /** Whether untrusted code has sent so much data that the servers must not be reused, even if they seem clean. */
     public boolean haveFilledServers() {
-        return sandbox.filter(each -> each.launcher().hasFilledServers()).isPresent();
+        return sandbox.filter(each -> each.launcher().mayHaveFilledServers()).isPresent();
     }
 
     /** The learner's files. Callers add a file before they run it, so that a failed check can refer to the file's lines. */

@@ -67,7 +67,7 @@ public final class Sandbox {
             try {
                 attempt.runner().setShelf(launcher.share(handInstalled.folder()));
             } catch (ClusterException e) {
-                launcher.failed(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
+                launcher.recordFailure(Texts.of("could have no folder for what it writes. {0}", e.getMessage()));
             }
         }
     }

@@ -139,14 +139,14 @@ final class CompilerJvm {
             // Killing a process closes its streams.
         }
         try {
-            log.ended("ended with exit status " + jvm.end().status());
+            log.logExit("ended with exit status " + jvm.end().status());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     void kill(KillReason reason) {
-        log.ending(reason);
+        log.logStopReason(reason);
         killRequested = true;
         jvm.kill();
     }

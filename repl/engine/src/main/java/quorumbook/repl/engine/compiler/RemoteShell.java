@@ -249,7 +249,7 @@ final class RemoteShell implements Shell {
         abandoned = true;
         compiler.kill(KillReason.COMPILATION_FAILED);
         if (compiler.diedFromLackOfResources()) {
-            launcher.failed(
+            launcher.recordFailure(
                     "could not be told what to run: the machine does not have the time or the memory to compile it");
         } else {
             launcher.limitReached(ResourceLimit.COMPILATION);

@@ -204,7 +204,7 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     private void terminate(KillReason reason) {
-        log.ending(reason);
+        log.logStopReason(reason);
         jvm.kill();
     }
 
@@ -247,7 +247,7 @@ public final class ChildJvm implements AutoCloseable {
 
     private void closeWithin(long time, TimeUnit unit) {
         closing = true;
-        log.ending(KillReason.CLOSED);
+        log.logStopReason(KillReason.CLOSED);
         try {
             jvm.input().close();
             if (!jvm.awaitEnd(time, unit)) {
@@ -318,13 +318,13 @@ public final class ChildJvm implements AutoCloseable {
                 dispatcher.stderr().toString(),
                 exceededLimit,
                 killedExternally);
-        log.ended(exit.description());
+        log.logExit(exit.description());
         if (!closing && !exit.orderly() && !exit.stderr().isBlank()) {
             LoggerFactory.getLogger(ChildJvm.class)
                     .error("A child JVM ended with status {}:\n{}", end.status(), exit.stderr());
         }
         if ((killedExternally || !exit.started()) && !closing && !enforcer.isDisabled()) {
-            launcher.failed(exit.description());
+            launcher.recordFailure(exit.description());
         }
         if (!exchange.recordExit(exit) && !closing) {
             listener.ended(exit);

@@ -9,8 +9,8 @@ import quorumbook.labs.sandbox.SandboxedJvm;
 
 /** Starts JVMs, as processes of this user or in sandboxes, and records their failures and the limits that they reach. */
 public abstract class JvmLauncher {
-    private final Set<ResourceLimit> reached = ConcurrentHashMap.newKeySet();
-    private volatile Optional<String> trouble = Optional.empty();
+    private final Set<ResourceLimit> reachedLimits = ConcurrentHashMap.newKeySet();
+    private volatile Optional<String> firstFailure = Optional.empty();
 
     public abstract SandboxedJvm start(JvmSpec spec) throws IOException;
 
@@ -22,27 +22,27 @@ public abstract class JvmLauncher {
 
     /** Records that a JVM has reached a sandbox's limit. Outside a sandbox the JVM keeps running. */
     public void limitReached(ResourceLimit limit) {
-        reached.add(limit);
+        reachedLimits.add(limit);
     }
 
     public Set<ResourceLimit> reachedLimits() {
-        return Set.copyOf(reached);
+        return Set.copyOf(reachedLimits);
     }
 
     /** The limits that were reached since the last call. */
-    public Set<ResourceLimit> takeLimits() {
+    public Set<ResourceLimit> takeReachedLimits() {
         Set<ResourceLimit> taken = reachedLimits();
-        reached.removeAll(taken);
+        reachedLimits.removeAll(taken);
         return taken;
     }
 
     /** Records that a JVM did not start or was killed from outside, which is never the learner's fault. */
-    public void failed(String reason) {
-        trouble = trouble.or(() -> Optional.of(reason));
+    public void recordFailure(String reason) {
+        firstFailure = firstFailure.or(() -> Optional.of(reason));
     }
 
-    /** The reason of the first failure that was passed to {@link #failed}. */
-    public Optional<String> trouble() {
-        return trouble;
+    /** The reason of the first failure that was passed to {@link #recordFailure}. */
+    public Optional<String> firstFailure() {
+        return firstFailure;
     }
 }

@@ -12,7 +12,7 @@ public final class LifecycleLog {
     private static final AtomicInteger LAST_ID = new AtomicInteger();
 
     private final int id = LAST_ID.incrementAndGet();
-    private final AtomicBoolean ending = new AtomicBoolean();
+    private final AtomicBoolean isStopLogged = new AtomicBoolean();
     private final Purpose purpose;
 
     /** Why a JVM is started. */
@@ -39,15 +39,15 @@ public final class LifecycleLog {
     }
 
     /** Logs why the JVM is being stopped. Does nothing if a reason or the JVM's exit was already logged. */
-    public void ending(KillReason reason) {
-        if (!ending.getAndSet(true)) {
+    public void logStopReason(KillReason reason) {
+        if (!isStopLogged.getAndSet(true)) {
             LOG.info("JVM {} for {} is being ended: {}", id, purpose, reason);
         }
     }
 
     /** Logs the JVM's exit. {@code how} is the rest of a sentence whose subject is the JVM, such as "ran out of memory". */
-    public void ended(String how) {
-        ending.set(true);
+    public void logExit(String how) {
+        isStopLogged.set(true);
         LOG.info("JVM {} for {} {}", id, purpose, how);
     }
 }

@@ -29,10 +29,10 @@ public final class LimitErrors {
 
     private LimitErrors() {}
 
-    /** The limit that probably caused an exception. {@code headline} is the exception's class name and message. */
-    public static Optional<ResourceLimit> causeOf(String headline) {
+    /** The limit that probably caused an exception. {@code exceptionText} is the exception's class name and message. */
+    public static Optional<ResourceLimit> causeOf(String exceptionText) {
         return ERRORS.stream()
-                .filter(each -> each.getValue().matcher(headline).find())
+                .filter(each -> each.getValue().matcher(exceptionText).find())
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

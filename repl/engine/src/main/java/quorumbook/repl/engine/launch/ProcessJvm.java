@@ -18,7 +18,7 @@ public final class ProcessJvm implements SandboxedJvm {
     private final Process process;
     // Guarded by this.
     private Optional<Suspension> suspension = Optional.empty();
-    private volatile boolean killedByUs;
+    private volatile boolean killRequested;
 
     private ProcessJvm(Process process) {
         this.process = process;
@@ -53,7 +53,7 @@ public final class ProcessJvm implements SandboxedJvm {
 
     @Override
     public void kill() {
-        killedByUs = true;
+        killRequested = true;
         process.destroyForcibly();
     }
 
@@ -90,7 +90,7 @@ public final class ProcessJvm implements SandboxedJvm {
     @Override
     public End end() throws InterruptedException {
         int status = process.waitFor();
-        return new End(status, Optional.empty(), killedByUs || status != KILLED);
+        return new End(status, Optional.empty(), killRequested || status != KILLED);
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class ProcessLauncher extends JvmLauncher {
         try {
             return ProcessJvm.start(spec.command());
         } catch (IOException e) {
-            failed(Texts.of("did not start: {0}", e.getMessage()));
+            recordFailure(Texts.of("did not start: {0}", e.getMessage()));
             throw e;
         }
     }

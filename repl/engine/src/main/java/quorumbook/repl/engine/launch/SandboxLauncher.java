@@ -22,7 +22,7 @@ import quorumbook.labs.text.Texts;
 /** Starts JVMs in sandboxes that contain the agent but no other class of Quorumbook. */
 public final class SandboxLauncher extends JvmLauncher implements AutoCloseable {
     private static final long MAX_TRAFFIC = (long) Lab.TRAFFIC_MEGABYTES << 20;
-    private static final long HARMLESS_TRAFFIC = MAX_TRAFFIC / 8;
+    private static final long MAX_TRAFFIC_FOR_SERVER_REUSE = MAX_TRAFFIC / 8;
     /** The timeout is long because the first start also copies the jars. */
     private static final long VERIFY_TIMEOUT_SECONDS = 180;
 
@@ -30,7 +30,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     private final Run run;
 
     private final AtomicLong traffic = new AtomicLong();
-    private final AtomicLong lastPid = new AtomicLong(1_000);
+    private final AtomicLong lastFakePid = new AtomicLong(1_000);
     private volatile long maxTraffic = MAX_TRAFFIC;
     private volatile Optional<Shelf> sharedFolder = Optional.empty();
 
@@ -74,7 +74,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         jars.add(AgentJar.of(run.folder()));
         List<String> options = new ArrayList<>(spec.sandboxOptions());
         options.addAll(moreOptions);
-        options.add("-D" + PortableCalls.PID + "=" + lastPid.incrementAndGet());
+        options.add("-D" + PortableCalls.PID + "=" + lastFakePid.incrementAndGet());
         SandboxSpec sandbox =
                 new SandboxSpec(jars, options, spec.mainClass(), spec.heapMegabytes()).withSharedFolder(sharedFolder);
         return provider.open(sandbox, run);
@@ -111,7 +111,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
     }
 
     /** Whether the traffic may have filled the servers' memory or disk, so that they should not be reused. */
-    public boolean hasFilledServers() {
-        return traffic.get() > HARMLESS_TRAFFIC;
+    public boolean mayHaveFilledServers() {
+        return traffic.get() > MAX_TRAFFIC_FOR_SERVER_REUSE;
     }
 }

@@ -73,7 +73,7 @@ final class CompilerPoolIT {
         }
 
         @Override
-        public void failed(String words) {
+        public void recordFailure(String words) {
             throw new IllegalStateException(words);
         }
     }

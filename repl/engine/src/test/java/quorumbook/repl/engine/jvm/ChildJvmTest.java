@@ -25,7 +25,7 @@ class ChildJvmTest {
                     .isTrue();
 
             assertThat(jvm.awaitExit().started()).isTrue();
-            assertThat(launcher.trouble()).contains("was killed from outside (SIGKILL)");
+            assertThat(launcher.firstFailure()).contains("was killed from outside (SIGKILL)");
         }
     }
 
@@ -35,7 +35,7 @@ class ChildJvmTest {
             jvm.kill(KillReason.CLOSED);
 
             assertThat(jvm.awaitExit().killed()).isTrue();
-            assertThat(launcher.trouble()).isEmpty();
+            assertThat(launcher.firstFailure()).isEmpty();
         }
     }
 

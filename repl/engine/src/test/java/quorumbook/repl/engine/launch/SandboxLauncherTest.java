@@ -19,7 +19,7 @@ class SandboxLauncherTest {
         launcher.limitTraffic(1024);
 
         assertThat(launcher.allowsTraffic(200L << 20)).isTrue();
-        assertThat(launcher.hasFilledServers()).isTrue();
+        assertThat(launcher.mayHaveFilledServers()).isTrue();
         assertThat(launcher.allowsTraffic(825L << 20)).isFalse();
     }
 }

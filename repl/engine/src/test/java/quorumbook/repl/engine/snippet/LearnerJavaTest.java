@@ -65,7 +65,7 @@ final class LearnerJavaTest {
             assertThat(none.evaluate("2 + 3").succeeded()).isFalse();
         }
 
-        assertThat(launcher.trouble()).get().asString().startsWith("did not start (exit status 1)");
+        assertThat(launcher.firstFailure()).get().asString().startsWith("did not start (exit status 1)");
     }
 
     /** What is compiled against is handed on, what is compiled is not. */

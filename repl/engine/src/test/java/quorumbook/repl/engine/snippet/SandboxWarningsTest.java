@@ -26,7 +26,7 @@ class SandboxWarningsTest {
 
     private Set<ResourceLimit> limitsAfter(String source) {
         assertThat(java.evaluate(source).succeeded()).isTrue();
-        return launcher.takeLimits();
+        return launcher.takeReachedLimits();
     }
 
     @Test
