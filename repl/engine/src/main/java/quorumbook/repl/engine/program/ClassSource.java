@@ -29,7 +29,7 @@ final class ClassSource extends SimpleJavaFileObject {
     private final NavigableMap<Integer, Part> partsByFirstLine = new TreeMap<>();
     private final Map<String, String> inferredTypes;
     private final int bodyStart;
-    private int lines = 1;
+    private int currentLine = 1;
 
     /** A position in the learner's code, as an offset in the text of the part. */
     record Origin(Part part, int offset) {}
@@ -83,9 +83,9 @@ final class ClassSource extends SimpleJavaFileObject {
      * Generates the source.
      *
      * @param types the inferred types of the {@code var} fields, by field name
-     * @param guarded the fields that get their default values, with a warning, if their initializers throw
+     * @param guardedFields the fields that get their default values, with a warning, if their initializers throw
      */
-    static ClassSource of(Layout layout, Map<String, String> types, Set<Part> guarded) {
+    static ClassSource of(Layout layout, Map<String, String> types, Set<Part> guardedFields) {
         ClassSource source = new ClassSource(layout, types);
         for (Part part : layout.members()) {
             boolean isStatement =
@@ -107,7 +107,7 @@ final class ClassSource extends SimpleJavaFileObject {
                             new Edit("var".length(), source.typeOf(part, field)),
                             Edit::then));
             part.variables()
-                    .filter(field -> guarded.contains(part) && field.getInitializer() != null)
+                    .filter(field -> guardedFields.contains(part) && field.getInitializer() != null)
                     .forEach(field -> source.guard(part, field, edits));
             if (isStatement) {
                 source.addStatement(layout, part, edits);
@@ -186,7 +186,7 @@ final class ClassSource extends SimpleJavaFileObject {
     }
 
     private void addPart(Part part, NavigableMap<Integer, Edit> edits) {
-        partsByFirstLine.put(lines, part);
+        partsByFirstLine.put(currentLine, part);
         int next = 0;
         for (Map.Entry<Integer, Edit> edit : edits.entrySet()) {
             copy(part, next, edit.getKey());
@@ -211,7 +211,7 @@ final class ClassSource extends SimpleJavaFileObject {
         if (!code.isEmpty()) {
             origins.put(text.length(), origin);
             text.append(code);
-            lines += (int) code.chars().filter(each -> each == '\n').count();
+            currentLine += (int) code.chars().filter(each -> each == '\n').count();
         }
     }
 

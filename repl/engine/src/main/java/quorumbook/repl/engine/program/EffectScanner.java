@@ -51,18 +51,18 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     private static final Pattern CLIENT_LIBRARY =
             Pattern.compile("(?:org\\.apache\\.(?:zookeeper|curator)|java\\.sql)\\..*");
-    private static final Pattern UNDOES = Pattern.compile("take\\w*|acquire\\w*|interrupt|cancel");
-    private static final Pattern CLOSES = Pattern.compile("close(?:\\p{Lu}\\w*)?|shutdown\\w*|stop|wakeup");
+    private static final Pattern UNDOING_METHODS = Pattern.compile("take\\w*|acquire\\w*|interrupt|cancel");
+    private static final Pattern CLOSING_METHODS = Pattern.compile("close(?:\\p{Lu}\\w*)?|shutdown\\w*|stop|wakeup");
 
     /** The void methods that change nothing. Any other void method is assumed to change its object. */
-    private static final Pattern ONLY_READS = Pattern.compile(
+    private static final Pattern READ_ONLY_METHODS = Pattern.compile(
             "forEach\\w*|ifPresent\\w*|await\\w*|wait|sleep|print\\w*|list|store|trace|debug|info|warn|error");
 
     /** The methods that run their callback before they return. */
     private static final Pattern RUNS_CALLBACK =
             Pattern.compile("forEach\\w*|ifPresent\\w*|map\\w*|flatMap|peek|filter|compute\\w*");
 
-    private static final Pattern LISTS_ARGUMENTS = Pattern.compile("of|asList");
+    private static final Pattern LIST_FACTORY_METHODS = Pattern.compile("of|asList");
 
     private final Trees trees;
     private final Types types;
@@ -110,9 +110,9 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         Element variable = trees.getElement(target);
         notePredefined(target);
         if (variable != null && isFieldOfProgram(variable)) {
-            ResolvedCode.enclosingMember(variable).ifPresent(effects.changed::add);
+            ResolvedCode.enclosingMember(variable).ifPresent(effects.changedFields::add);
         } else if (!isLocalVariable(variable)) {
-            effects.changed.addAll(fieldsReferencedBy(target));
+            effects.changedFields.addAll(fieldsReferencedBy(target));
         }
     }
 
@@ -143,86 +143,92 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         return valueSource(call).map(this::fieldsReferencedBy).orElse(Set.of());
     }
 
-    private void noteCall(TreePath call, Set<String> receiver, List<Set<String>> passed) {
+    private void noteCall(TreePath call, Set<String> receiverFields, List<Set<String>> argumentFields) {
         if (!(trees.getElement(call) instanceof ExecutableElement method)) {
             return;
         }
-        boolean isOwn = trees.getTree(method) != null;
-        if (isOwn && isTaskMethod.test(method.getSimpleName().toString())) {
-            effects.callsTask = true;
-        } else if (nameMatches(method, CLOSES)) {
+        boolean isLearnersMethod = trees.getTree(method) != null;
+        if (isLearnersMethod && isTaskMethod.test(method.getSimpleName().toString())) {
+            effects.callsTaskMethod = true;
+        } else if (nameMatches(method, CLOSING_METHODS)) {
             // Initialization code may close a stream that it has opened itself, so a library's close counts only if it
             // is called on a field.
-            if (isOwn || !receiver.isEmpty()) {
-                effects.endings.add(method.getSimpleName().toString());
+            if (isLearnersMethod || !receiverFields.isEmpty()) {
+                effects.closingCalls.add(method.getSimpleName().toString());
             }
-        } else if (isOwn) {
-            follow(method, receiver, passed);
+        } else if (isLearnersMethod) {
+            scanCalledMethod(method, receiverFields, argumentFields);
         } else {
-            noteLibraryCall(call, method, receiver, passed);
+            noteLibraryCall(call, method, receiverFields, argumentFields);
         }
     }
 
-    private void follow(ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
-        if (followedCalls.add(List.of(method, receiver, passed))) {
-            aliases.put(owner(method), receiver);
+    private void scanCalledMethod(
+            ExecutableElement method, Set<String> receiverFields, List<Set<String>> argumentFields) {
+        if (followedCalls.add(List.of(method, receiverFields, argumentFields))) {
+            aliases.put(owner(method), receiverFields);
             for (int index = 0;
-                    index < Math.min(passed.size(), method.getParameters().size());
+                    index
+                            < Math.min(
+                                    argumentFields.size(),
+                                    method.getParameters().size());
                     index++) {
-                aliases.put(method.getParameters().get(index), passed.get(index));
+                aliases.put(method.getParameters().get(index), argumentFields.get(index));
             }
-            Set<String> before = Set.copyOf(effects.changed);
+            Set<String> changedBefore = Set.copyOf(effects.changedFields);
             scan(trees.getTree(method).getBody(), trees.getPath(method));
-            boolean getsAField = !receiver.isEmpty() || passed.stream().anyMatch(each -> !each.isEmpty());
-            Set<String> added = new HashSet<>(effects.changed);
-            added.removeAll(before);
+            boolean receivesField =
+                    !receiverFields.isEmpty() || argumentFields.stream().anyMatch(each -> !each.isEmpty());
+            Set<String> newlyChanged = new HashSet<>(effects.changedFields);
+            newlyChanged.removeAll(changedBefore);
             // Nested calls finish first, so the outermost call decides whether a change counts as a side effect of
             // computing a result.
-            if (isVoid(method) || getsAField) {
-                effects.changedAsSideEffect.removeAll(added);
+            if (isVoid(method) || receivesField) {
+                effects.changedAsSideEffect.removeAll(newlyChanged);
             } else {
-                effects.changedAsSideEffect.addAll(added);
+                effects.changedAsSideEffect.addAll(newlyChanged);
             }
-            if (effects.startsWork) {
-                effects.changed.addAll(receiver);
+            if (effects.startsBackgroundWork) {
+                effects.changedFields.addAll(receiverFields);
             }
         }
     }
 
     private void noteLibraryCall(
-            TreePath call, ExecutableElement method, Set<String> receiver, List<Set<String>> passed) {
+            TreePath call, ExecutableElement method, Set<String> receiverFields, List<Set<String>> argumentFields) {
         if (nameMatches(method, PREPARES_CLIENT)) {
             valueSource(call).flatMap(EffectScanner::valueSource).ifPresent(this::notePredefined);
         }
         if (isRequest(method)) {
             effects.requests.add(
                     methodOfClient(call).orElse(method).getSimpleName().toString());
-        } else if (nameMatches(method, UNDOES)) {
-            if (effects.undone.addAll(receiver)) {
-                effects.endings.add(method.getSimpleName().toString());
+        } else if (nameMatches(method, UNDOING_METHODS)) {
+            if (effects.undoneFields.addAll(receiverFields)) {
+                effects.closingCalls.add(method.getSimpleName().toString());
             }
         } else if (Effect.STARTS_THREAD.isCausedBy(method, types)) {
-            effects.startsWork = true;
-            effects.started.addAll(receiver);
+            effects.startsBackgroundWork = true;
+            effects.startedFields.addAll(receiverFields);
             // Thread.start() counts as a change of the thread's field. Submitting a task does not count as a change of
             // the executor.
             if (nameMatches(method, PREPARES_CLIENT)) {
-                effects.changed.addAll(receiver);
+                effects.changedFields.addAll(receiverFields);
             }
         } else if (changesObject(method)) {
             // A static method, such as Collections.addAll, changes its first argument.
-            effects.changed.addAll(isStatic(method) && !passed.isEmpty() ? passed.get(0) : receiver);
+            effects.changedFields.addAll(
+                    isStatic(method) && !argumentFields.isEmpty() ? argumentFields.get(0) : receiverFields);
         }
     }
 
     /** Finds the client's method in a call chain. In {@code curator.getChildren().forPath(path)}, the first call names the request. */
     private Optional<Element> methodOfClient(TreePath call) {
-        return trees.getElement(call) instanceof ExecutableElement method && isOfClient(method)
+        return trees.getElement(call) instanceof ExecutableElement method && isClientMethod(method)
                 ? Optional.of(method)
                 : valueSource(call).flatMap(this::methodOfClient);
     }
 
-    private boolean isOfClient(ExecutableElement method) {
+    private boolean isClientMethod(ExecutableElement method) {
         return ResolvedCode.isSubtypeOfAny(owner(method).asType(), Predefined.CLIENT_TYPES, types);
     }
 
@@ -230,7 +236,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         String owner = owner(method).toString();
         // A call that declares an exception counts as a request. Kafka's requests and ZooKeeper's asynchronous requests
         // declare none.
-        boolean reachesServer = (isOfClient(method) && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
+        boolean reachesServer = (isClientMethod(method) && (owner.startsWith("org.apache.kafka.") || isVoid(method)))
                 || (CLIENT_LIBRARY.matcher(owner).matches()
                         && !method.getThrownTypes().isEmpty());
         return (reachesServer && !isStatic(method) && !nameMatches(method, PREPARES_CLIENT))
@@ -238,12 +244,12 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
     }
 
     private boolean changesObject(ExecutableElement method) {
-        boolean isOfBuilder = owner(method).toString().endsWith("Builder")
+        boolean isBuilderMethod = owner(method).toString().endsWith("Builder")
                 && types.isSameType(method.getReturnType(), owner(method).asType());
-        boolean isOfValue = owner(method).toString().matches("java\\.lang\\.String|java\\.math\\..*");
-        return isOfBuilder
-                || (nameMatches(method, Effects.MUTATOR) && !isOfValue)
-                || (isVoid(method) && !nameMatches(method, ONLY_READS));
+        boolean isOfImmutableType = owner(method).toString().matches("java\\.lang\\.String|java\\.math\\..*");
+        return isBuilderMethod
+                || (nameMatches(method, Effects.MUTATOR) && !isOfImmutableType)
+                || (isVoid(method) && !nameMatches(method, READ_ONLY_METHODS));
     }
 
     /** The fields that refer to the expression's value, or to an object that contains that value. */
@@ -263,7 +269,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
         }
         if (expression.getLeaf() instanceof MethodInvocationTree call
                 && element != null
-                && nameMatches(element, LISTS_ARGUMENTS)) {
+                && nameMatches(element, LIST_FACTORY_METHODS)) {
             call.getArguments().forEach(each -> fields.addAll(fieldsReferencedBy(new TreePath(expression, each))));
         }
         return fields;
@@ -271,9 +277,9 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     /** The fields whose objects this variable may hold, or this method may return. */
     private Set<String> aliasesOf(Element element) {
-        Set<String> known = aliases.get(element);
-        if (known != null) {
-            return known;
+        Set<String> cachedFields = aliases.get(element);
+        if (cachedFields != null) {
+            return cachedFields;
         }
         Set<String> fields = new HashSet<>();
         aliases.put(element, fields);

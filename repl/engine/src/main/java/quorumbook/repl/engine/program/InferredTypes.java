@@ -31,7 +31,7 @@ import quorumbook.repl.engine.source.SourceCompiler;
 /** Asks javac for the types of the fields that are declared with {@code var}, and writes them as source code. */
 final class InferredTypes {
     private final Map<String, String> byField = new HashMap<>();
-    private final Set<String> approximated = new HashSet<>();
+    private final Set<String> approximatedFields = new HashSet<>();
     private String currentField = "";
 
     private InferredTypes() {}
@@ -54,8 +54,8 @@ final class InferredTypes {
     }
 
     /** The fields whose real type has no name, such as an anonymous class, and which therefore get a supertype. */
-    Set<String> approximated() {
-        return approximated;
+    Set<String> approximatedFields() {
+        return approximatedFields;
     }
 
     private void read(JavacTask task) throws IOException {
@@ -117,7 +117,7 @@ final class InferredTypes {
     }
 
     private String approximate(List<? extends TypeMirror> supertypes) {
-        approximated.add(currentField);
+        approximatedFields.add(currentField);
         return supertypes.stream()
                 .filter(each -> !each.toString().equals(Object.class.getName()))
                 .findFirst()

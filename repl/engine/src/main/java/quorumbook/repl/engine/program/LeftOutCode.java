@@ -18,13 +18,13 @@ import quorumbook.repl.page.look.ForeignText;
 /** Builds the notes that quote the code of a learner's program that the check did not run. They are shown first in a verdict. */
 public final class LeftOutCode {
     /** In a submitted file, a statement that would change a variable of the program is stored as a comment with this prefix. */
-    public static final String MARK = "// left out: ";
+    public static final String COMMENT_PREFIX = "// left out: ";
 
     private static final String HEADING = "The check does not run this code, which changes a variable of your program:";
-    private static final String HEADING_OF_OTHERS = "The check does not run this code above your methods:";
+    private static final String HEADING_OF_OTHER_CODE = "The check does not run this code above your methods:";
 
     /** Results stored by versions up to 1.11.0 contain this note instead of the explanation of a {@link SkipReason}. */
-    private static final String STORED_REMEDY =
+    private static final String LEGACY_ADVICE =
             "If your methods need it, put it directly below that variable's declaration in your file, and move any request into a method.";
 
     /** The maximum number of lines that are quoted for each {@link SkipReason}. */
@@ -40,24 +40,28 @@ public final class LeftOutCode {
      * Notes on the skipped code that changes a variable of the program. If a check failed, they also cover variables that are declared
      * twice, and other code above the methods that the task requires, because the check cannot know what those methods need.
      *
-     * @param typed see {@link #changes}
+     * @param typedStatements see {@link #notesOnSkippedChanges}
      */
-    public static List<String> notes(Report report, String text, List<TrialLine> trialLines, List<String> typed) {
+    public static List<String> notes(
+            Report report, String text, List<TrialLine> trialLines, List<String> typedStatements) {
         if (report.outcome() != Verdict.Outcome.FAIL) {
-            return changes(text, trialLines, typed);
+            return notesOnSkippedChanges(text, trialLines, typedStatements);
         }
         List<String> lines = text.lines().toList();
         // Ignore a second declaration in a line that only tries out the methods, because the learner may well reuse a
         // name there.
-        List<String> fields = ProgramWarnings.variablesDeclaredTwice(text).stream()
+        List<String> duplicateVariableNotes = ProgramWarnings.variablesDeclaredTwice(text).stream()
                 .filter(later -> trialLines.stream().noneMatch(each -> each.line() == later.line()))
                 .map(LeftOutCode::withRemedy)
                 .toList();
-        List<Quote> others = trialLines.stream()
+        List<Quote> otherSkippedCode = trialLines.stream()
                 .filter(each -> each.isAboveTask() && !each.changesProgram())
                 .map(each -> new Quote(quote(lines, each.line()), each.reason()))
                 .toList();
-        return Stream.of(fields, changes(text, trialLines, typed), section(HEADING_OF_OTHERS, others))
+        return Stream.of(
+                        duplicateVariableNotes,
+                        notesOnSkippedChanges(text, trialLines, typedStatements),
+                        section(HEADING_OF_OTHER_CODE, otherSkippedCode))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -65,20 +69,21 @@ public final class LeftOutCode {
     /**
      * Notes on the skipped code that changes a variable of the program. Empty if there is none.
      *
-     * @param typed further statements that were typed at the prompt, and are not in the text
+     * @param typedStatements further statements that were typed at the prompt, and are not in the text
      */
-    public static List<String> changes(String text, List<TrialLine> trialLines, List<String> typed) {
+    public static List<String> notesOnSkippedChanges(
+            String text, List<TrialLine> trialLines, List<String> typedStatements) {
         List<String> lines = text.lines().toList();
         Map<Integer, SkipReason> reasons = new TreeMap<>();
         IntStream.rangeClosed(1, lines.size())
-                .filter(line -> lines.get(line - 1).startsWith(MARK))
+                .filter(line -> lines.get(line - 1).startsWith(COMMENT_PREFIX))
                 .forEach(line -> reasons.put(line, SkipReason.NOT_IN_PLACE));
         trialLines.stream()
                 .filter(each -> each.changesProgram() && each.line() <= lines.size())
                 .forEach(each -> reasons.put(each.line(), each.reason()));
         List<Quote> quotes = new ArrayList<>();
         reasons.forEach((line, reason) -> quotes.add(new Quote(quote(lines, line), reason)));
-        typed.forEach(each ->
+        typedStatements.forEach(each ->
                 quotes.add(new Quote(Texts.of("At the prompt: {0}", shortened(each)), SkipReason.NOT_IN_PLACE)));
         return section(HEADING, quotes);
     }
@@ -92,7 +97,7 @@ public final class LeftOutCode {
         byReason.forEach((reason, quoted) -> {
             quoted.stream().limit(MAX_QUOTED).forEach(notes::add);
             if (quoted.size() > MAX_QUOTED) {
-                notes.add(total(quoted.size()));
+                notes.add(totalCountNote(quoted.size()));
             }
             notes.add(reason.explanation());
         });
@@ -103,10 +108,10 @@ public final class LeftOutCode {
     public static Stream<String> possibleNotes(String submission) {
         List<String> lines = submission.lines().toList();
         return Stream.of(
-                        Stream.of(Texts.of(HEADING), Texts.of(HEADING_OF_OTHERS), Texts.of(STORED_REMEDY)),
+                        Stream.of(Texts.of(HEADING), Texts.of(HEADING_OF_OTHER_CODE), Texts.of(LEGACY_ADVICE)),
                         IntStream.rangeClosed(1, lines.size())
                                 .boxed()
-                                .flatMap(each -> Stream.of(quote(lines, each), total(each))),
+                                .flatMap(each -> Stream.of(quote(lines, each), totalCountNote(each))),
                         ProgramWarnings.variablesDeclaredTwice(submission).stream()
                                 .map(LeftOutCode::withRemedy),
                         new JavaWords(submission)
@@ -123,14 +128,14 @@ public final class LeftOutCode {
 
     /** Quotes a line. A line that opens a block, such as <code>try {</code>, means little alone, so the next line is added. */
     private static String quote(List<String> lines, int line) {
-        String code = lines.get(line - 1).replace(MARK, "").strip();
+        String code = lines.get(line - 1).replace(COMMENT_PREFIX, "").strip();
         boolean opensBlock = code.endsWith("{") && line < lines.size();
         String next =
                 opensBlock ? " " + lines.get(line).replaceFirst("^// ", "").strip() + " …" : "";
         return Texts.of("Line {0}: {1}", line, shortened(code + next));
     }
 
-    private static String total(int count) {
+    private static String totalCountNote(int count) {
         return Texts.of("There are {0} such statements in all.", count);
     }
 

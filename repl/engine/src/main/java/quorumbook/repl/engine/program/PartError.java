@@ -42,14 +42,15 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
             "sealed",
             "invalid.permits");
 
-    /** Converts a javac error. An error that belongs to no part is assigned to {@code first}. */
-    static PartError of(Diagnostic<?> error, ClassSource source, Part first) {
-        Optional<ClassSource.Origin> marked = source.originOf(error.getPosition());
-        Part part = marked.map(ClassSource.Origin::part)
+    /** Converts a javac error. An error that belongs to no part is assigned to {@code fallbackPart}. */
+    static PartError of(Diagnostic<?> error, ClassSource source, Part fallbackPart) {
+        Optional<ClassSource.Origin> errorOrigin = source.originOf(error.getPosition());
+        Part part = errorOrigin
+                .map(ClassSource.Origin::part)
                 .or(() -> source.lineAt(error.getLineNumber()).map(ClassSource.PartLine::part))
-                .orElse(first);
+                .orElse(fallbackPart);
         int from = source.originOf(error.getStartPosition())
-                .or(() -> marked)
+                .or(() -> errorOrigin)
                 .map(ClassSource.Origin::offset)
                 .orElse(0);
         int to = source.originOf(error.getEndPosition() - 1)
@@ -57,7 +58,7 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
                 .orElse(from);
         String message = GeneratedNames.removedFrom(error.getMessage(Locale.ROOT));
         CompileProblem problem = CompileProblem.at(part.text(), from, to, message, true);
-        return new PartError(part, Advice.explain(problem, error.getCode(), part.text()), marked.isPresent());
+        return new PartError(part, Advice.explain(problem, error.getCode(), part.text()), errorOrigin.isPresent());
     }
 
     /** One rejection for each part that has errors. */
@@ -90,9 +91,10 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
 
     /** Whether this error is about a rule that applies to a class but not to JShell's snippets. */
     boolean breaksOnlyARuleOfClasses() {
-        List<Tree> around = part.parsed().around(problem.from());
+        List<Tree> enclosingTrees = part.parsed().around(problem.from());
         boolean isInABody = isInLearnersText
-                && around.stream().anyMatch(each -> each instanceof BlockTree || each instanceof LambdaExpressionTree);
+                && enclosingTrees.stream()
+                        .anyMatch(each -> each instanceof BlockTree || each instanceof LambdaExpressionTree);
         boolean isAboutTheDeclaration = CODES_ABOUT_DECLARATIONS.stream().anyMatch(problem.code()::startsWith)
                 || (isUncaughtException() && part.input().isVariable());
         return problem.code().startsWith("cant.assign.val.to") || (isAboutTheDeclaration && !isInABody);

@@ -21,7 +21,7 @@ public final class ProgramClass {
     private final String name;
     private final ProgramParts parts;
     private final List<Part> members;
-    private final List<Part> excluded;
+    private final List<Part> excludedParts;
     private final Map<Part, Result.Rejected> rejections;
     private final Optional<ClassSource> source;
     private final List<ClassFile> classes;
@@ -30,21 +30,21 @@ public final class ProgramClass {
     private final int lastLineOfFile;
 
     /**
-     * @param excluded the parts that have an error, and the parts that use those
+     * @param excludedParts the parts that have an error, and the parts that use those
      * @param source empty if no member is left
      */
     ProgramClass(
             String name,
             ProgramParts parts,
             List<Part> members,
-            List<Part> excluded,
+            List<Part> excludedParts,
             Map<Part, Result.Rejected> rejections,
             Optional<ClassSource> source,
             List<ClassFile> classes) {
         this.name = name;
         this.parts = parts;
         this.members = members;
-        this.excluded = excluded;
+        this.excludedParts = excludedParts;
         this.rejections = rejections;
         this.source = source;
         this.classes = classes;
@@ -75,8 +75,8 @@ public final class ProgramClass {
     }
 
     /** The parts that are left out although they have no error: they use a broken part, or were replaced by a later declaration. */
-    public List<Part> skipped() {
-        List<Part> skipped = new ArrayList<>(excluded);
+    public List<Part> skippedParts() {
+        List<Part> skipped = new ArrayList<>(excludedParts);
         skipped.removeIf(
                 each -> rejections.containsKey(each) || parts.unparsable().contains(each));
         skipped.addAll(parts.replaced());
@@ -85,21 +85,21 @@ public final class ProgramClass {
 
     /** The parts whose errors prevent the call. Empty if the class has the methods that the call needs. */
     public List<Part> brokenPartsNeededBy(String call) {
-        Set<String> missing = new JavaWords(call).names().collect(Collectors.toSet());
-        members.forEach(each -> missing.removeAll(each.input().methods()));
-        List<Part> called = excluded.stream()
-                .filter(each -> !Collections.disjoint(each.input().methods(), missing))
+        Set<String> missingMethods = new JavaWords(call).names().collect(Collectors.toSet());
+        members.forEach(each -> missingMethods.removeAll(each.input().methods()));
+        List<Part> calledParts = excludedParts.stream()
+                .filter(each -> !Collections.disjoint(each.input().methods(), missingMethods))
                 .toList();
-        List<Part> broken = excluded.stream()
+        List<Part> brokenParts = excludedParts.stream()
                 .filter(each ->
                         rejections.containsKey(each) || parts.unparsable().contains(each))
                 .toList();
-        List<Part> reached = Dependencies.reachedFrom(called, excluded, Part::needs).stream()
-                .filter(broken::contains)
+        List<Part> reachedBrokenParts = Dependencies.reachedFrom(calledParts, excludedParts, Part::needs).stream()
+                .filter(brokenParts::contains)
                 .toList();
         // An initializer block has no name, so the search by names cannot find it. If nothing was found, return all
         // broken parts.
-        return reached.isEmpty() && !called.isEmpty() ? broken : reached;
+        return reachedBrokenParts.isEmpty() && !calledParts.isEmpty() ? brokenParts : reachedBrokenParts;
     }
 
     /**

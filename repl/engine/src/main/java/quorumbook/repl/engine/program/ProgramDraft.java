@@ -17,7 +17,7 @@ public record ProgramDraft(String fileName, String text, List<String> taskMethod
     }
 
     /** Whether a check may call a method of that name. */
-    boolean mayBeChecked(String method) {
+    boolean mayBeCalledByCheck(String method) {
         return taskMethods.isEmpty() || taskMethods.contains(method);
     }
 }

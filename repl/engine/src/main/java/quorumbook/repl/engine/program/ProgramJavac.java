@@ -37,7 +37,7 @@ public final class ProgramJavac {
     private final List<Part> ownImports;
     private final List<Part> members;
     private final List<PartError> errors = new ArrayList<>();
-    private final List<Part> excluded = new ArrayList<>();
+    private final List<Part> excludedParts = new ArrayList<>();
     private final Map<ClassSource.Origin, Part> earlyReferences = new HashMap<>();
     private TrialLines.Decision decision = TrialLines.Decision.NONE;
     private boolean isAllStatic;
@@ -77,7 +77,7 @@ public final class ProgramJavac {
 
     /** The lines that are not part of the class. The list is complete only after {@link #compile}. */
     public List<TrialLine> trialLines() {
-        return parts.describe(decision);
+        return parts.describeTrialLines(decision);
     }
 
     /** The statements and initializer blocks that prepare the program in every worker. Complete only after {@link #compile}. */
@@ -113,7 +113,7 @@ public final class ProgramJavac {
                     return outcome.get();
                 }
             }
-            return members.isEmpty() ? withClass(Optional.empty(), List.of()) : asSnippets();
+            return members.isEmpty() ? outcomeWithClass(Optional.empty(), List.of()) : snippetFallback();
         } catch (IllegalStateException | StackOverflowError e) {
             // Fall back to snippets: JShell compiles the same code in smaller pieces, and can report which piece javac
             // fails on.
@@ -142,10 +142,10 @@ public final class ProgramJavac {
         return addImports(code.errors()) ? resolving.get() : code;
     }
 
-    private boolean addImports(List<PartError> found) {
-        List<String> written = ownImports.stream().map(Part::text).toList();
-        return imports.addAll(found.stream()
-                .flatMap(each -> Advice.importFor(each.problem(), written).stream())
+    private boolean addImports(List<PartError> compileErrors) {
+        List<String> ownImportTexts = ownImports.stream().map(Part::text).toList();
+        return imports.addAll(compileErrors.stream()
+                .flatMap(each -> Advice.importFor(each.problem(), ownImportTexts).stream())
                 .toList());
     }
 
@@ -155,20 +155,20 @@ public final class ProgramJavac {
         InferredTypes types = InferredTypes.of(layout, compiler);
         ClassSource source = ClassSource.of(layout, types.byField(), Set.of());
         List<ClassFile> classes = new ArrayList<>();
-        List<PartError> found = compiler.javac(List.of(source), classes).stream()
+        List<PartError> compileErrors = compiler.javac(List.of(source), classes).stream()
                 .map(each -> PartError.of(each, source, members.get(0)))
                 .toList();
-        if (found.isEmpty()) {
+        if (compileErrors.isEmpty()) {
             return withGuardedInitializers(layout, types)
-                    .or(() -> Optional.of(withClass(Optional.of(source), classes)));
+                    .or(() -> Optional.of(outcomeWithClass(Optional.of(source), classes)));
         }
-        if (adapt(found)) {
+        if (adapt(compileErrors)) {
             return Optional.empty();
         }
-        List<PartError> causes = withoutUsesOfUntypedFields(found, types);
+        List<PartError> causes = withoutUsesOfUntypedFields(compileErrors, types);
         errors.addAll(causes);
         if (causes.stream().anyMatch(each -> snippetsMayAccept(each, types))) {
-            return Optional.of(asSnippets());
+            return Optional.of(snippetFallback());
         }
         ownImports.removeAll(causes.stream().map(PartError::part).toList());
         exclude(causes.stream().map(PartError::part).filter(members::contains).toList());
@@ -186,22 +186,22 @@ public final class ProgramJavac {
         ClassSource source = ClassSource.of(layout, types.byField(), decision.unusedFields());
         List<ClassFile> classes = new ArrayList<>();
         return compiler.javac(List.of(source), classes).isEmpty()
-                ? Optional.of(withClass(Optional.of(source), classes))
+                ? Optional.of(outcomeWithClass(Optional.of(source), classes))
                 : Optional.empty();
     }
 
     /** Makes the first change that these errors call for, and returns whether it made one. Each change permits code that JShell accepts. */
-    private boolean adapt(List<PartError> found) {
-        if (addImports(found) || qualifyEarlyReferences(found)) {
+    private boolean adapt(List<PartError> compileErrors) {
+        if (addImports(compileErrors) || qualifyEarlyReferences(compileErrors)) {
             return true;
         }
         // A record or a static method may use the other members only if those members are static too.
-        if (!isAllStatic && found.stream().anyMatch(PartError::needsAnInstance) && canAllBeStatic()) {
+        if (!isAllStatic && compileErrors.stream().anyMatch(PartError::needsAnInstance) && canAllBeStatic()) {
             isAllStatic = true;
             return true;
         }
         boolean mayThrowNow = !initializersMayThrow
-                && found.stream()
+                && compileErrors.stream()
                         .anyMatch(each -> each.isUncaughtException()
                                 && each.part().isInitializer()
                                 && !each.part().isStatic());
@@ -213,9 +213,9 @@ public final class ProgramJavac {
      * Qualifies the field names in lambdas that refer to the field being initialized (as a watcher that renews itself does) or to a later
      * field. Java allows that only with a qualified name. Returns whether another name was qualified.
      */
-    private boolean qualifyEarlyReferences(List<PartError> found) {
+    private boolean qualifyEarlyReferences(List<PartError> compileErrors) {
         int before = earlyReferences.size();
-        found.stream()
+        compileErrors.stream()
                 .filter(PartError::isEarlyReferenceInALambda)
                 .forEach(error -> members.stream()
                         .filter(each -> each.input().isVariable()
@@ -235,8 +235,8 @@ public final class ProgramJavac {
         if (error.part().input().isImport()) {
             return false;
         }
-        boolean usesTypeWithoutName = !Collections.disjoint(error.part().input().uses(), types.approximated())
-                || !Collections.disjoint(error.part().input().names(), types.approximated());
+        boolean usesTypeWithoutName = !Collections.disjoint(error.part().input().uses(), types.approximatedFields())
+                || !Collections.disjoint(error.part().input().names(), types.approximatedFields());
         boolean usesVariableOfThePrompt = !error.problem().marked().contains(".")
                 && error.problem()
                         .unresolvedName()
@@ -249,31 +249,31 @@ public final class ProgramJavac {
     }
 
     /** Drops follow-up errors: a {@code var} field whose initializer has an error becomes an Object, so its uses fail too. */
-    private List<PartError> withoutUsesOfUntypedFields(List<PartError> found, InferredTypes types) {
-        List<PartError> inUntyped = found.stream()
+    private List<PartError> withoutUsesOfUntypedFields(List<PartError> compileErrors, InferredTypes types) {
+        List<PartError> errorsInUntypedFields = compileErrors.stream()
                 .filter(error -> error.part()
                         .variables()
                         .filter(error.part()::isDeclaredWithVar)
                         .anyMatch(field ->
                                 !types.byField().containsKey(field.getName().toString())))
                 .toList();
-        return inUntyped.isEmpty() ? found : inUntyped;
+        return errorsInUntypedFields.isEmpty() ? compileErrors : errorsInUntypedFields;
     }
 
     /** Removes these parts from the class, with all parts that use them, so that the remaining methods can still earn points. */
-    private void exclude(List<Part> broken) {
-        List<Part> unusable = new ArrayList<>(broken);
-        for (Part block : broken) {
+    private void exclude(List<Part> brokenParts) {
+        List<Part> unusableParts = new ArrayList<>(brokenParts);
+        for (Part block : brokenParts) {
             if (block.input().isInitializerBlock() && block.isStatic()) {
                 members.stream()
                         .filter(each ->
                                 each.input().isVariable() && block.input().needs(each.input()))
-                        .forEach(unusable::add);
+                        .forEach(unusableParts::add);
             }
         }
-        Set<Part> all = Dependencies.withUsers(unusable, members, Part::needs);
+        Set<Part> all = Dependencies.withUsers(unusableParts, members, Part::needs);
         members.removeAll(all);
-        excluded.addAll(all);
+        excludedParts.addAll(all);
     }
 
     private ClassSource.Layout layout(List<Part> included) {
@@ -312,12 +312,12 @@ public final class ProgramJavac {
      * a serializable class must not refer to the program's instance.
      */
     private boolean needsNoInstance(Part part, List<Part> included) {
-        return isBetterStatic(part)
+        return prefersStatic(part)
                 && Dependencies.reachedFrom(List.of(part), included, Part::needs).stream()
-                        .allMatch(each -> each.isStatic() || isBetterStatic(each));
+                        .allMatch(each -> each.isStatic() || prefersStatic(each));
     }
 
-    private boolean isBetterStatic(Part part) {
+    private boolean prefersStatic(Part part) {
         if (decision.setUp().containsKey(part)) {
             return setsUpStaticState(part) && !part.input().usesThis();
         }
@@ -329,12 +329,12 @@ public final class ProgramJavac {
                 && (part.isHelper() || isSerializableType);
     }
 
-    private Outcome asSnippets() {
+    private Outcome snippetFallback() {
         return new Outcome(
                 Optional.empty(), List.copyOf(PartError.rejections(errors).values()));
     }
 
-    private Outcome withClass(Optional<ClassSource> source, List<ClassFile> classes) {
+    private Outcome outcomeWithClass(Optional<ClassSource> source, List<ClassFile> classes) {
         // Omit the errors in imports, because JShell reports a failed import itself, and continues.
         Map<Part, Result.Rejected> rejections = PartError.rejections(
                 errors.stream().filter(each -> !each.part().input().isImport()).toList());
@@ -343,7 +343,7 @@ public final class ProgramJavac {
                         SourceCompiler.SNIPPET_PACKAGE + "." + simpleName,
                         parts,
                         List.copyOf(members),
-                        List.copyOf(excluded),
+                        List.copyOf(excludedParts),
                         rejections,
                         source,
                         classes)),

@@ -28,7 +28,7 @@ import quorumbook.repl.input.SubmittedProgram;
  */
 public final class ProgramParts {
     private final ProgramDraft draft;
-    private final Function<String, List<String>> snippets;
+    private final Function<String, List<String>> snippetSplitter;
     private final List<String> sourceFiles = new ArrayList<>();
     private final List<Part> imports = new ArrayList<>();
     private final List<Part> declarations = new ArrayList<>();
@@ -39,22 +39,22 @@ public final class ProgramParts {
     private final List<Part> usedByStatements = new ArrayList<>();
 
     /** The texts that are not part of the generated class, but may declare a variable. */
-    private final List<String> outside = new ArrayList<>();
+    private final List<String> textsOutsideClass = new ArrayList<>();
 
     /** The statements, including the earlier versions of redeclared variables, whose initializers run too. */
     private final List<Part> statements = new ArrayList<>();
 
-    private final Set<Part> inBlocks = new HashSet<>();
+    private final Set<Part> statementsLegalInBlock = new HashSet<>();
 
     /** All Java parts of the program, the helpers first. */
-    private final List<Part> inOrder = new ArrayList<>();
+    private final List<Part> partsInOrder = new ArrayList<>();
 
     private final int firstStatementLine;
 
-    /** @param snippets splits an input as JShell does */
-    public ProgramParts(ProgramDraft draft, InputReader reader, Function<String, List<String>> snippets) {
+    /** @param snippetSplitter splits an input as JShell does */
+    public ProgramParts(ProgramDraft draft, InputReader reader, Function<String, List<String>> snippetSplitter) {
         this.draft = draft;
-        this.snippets = snippets;
+        this.snippetSplitter = snippetSplitter;
         SubmittedProgram sections = SubmittedProgram.of(draft.text());
         reader.split(sections.helpers()).forEach(each -> add(ParsedInput.of(each), OptionalInt.empty()));
         ProgramSource program = new ProgramSource(sections.program(), reader);
@@ -64,7 +64,7 @@ public final class ProgramParts {
                 .findFirst()
                 .orElse(Integer.MAX_VALUE);
         program.placed().forEach(each -> add(each.input(), OptionalInt.of(each.start())));
-        outside.add(sections.typed());
+        textsOutsideClass.add(sections.typed());
         addHiddenOverloads();
     }
 
@@ -73,34 +73,39 @@ public final class ProgramParts {
         if (language != Language.JAVA) {
             // Of the commands, only a shell's "export NAME=value" declares a variable.
             if (language == Language.SHELL) {
-                outside.add(input.text());
+                textsOutsideClass.add(input.text());
             }
         } else if (JavaSources.of(input.text()).isPresent()) {
             sourceFiles.add(input.text());
         } else {
-            ShellAssignment.of(input.text()).ifPresent(each -> outside.add(each.name()));
+            ShellAssignment.of(input.text()).ifPresent(each -> textsOutsideClass.add(each.name()));
             split(new Part(input, line)).forEach(each -> add(isRecreation(each) ? each.asAssignment() : each));
         }
     }
 
     /** Splits a line into snippets. It may mix declarations with imports or statements, and each variable is classified separately. */
-    private List<Part> split(Part whole) {
-        boolean hasSeveralVariables = whole.input().isVariable()
-                && whole.variables().map(whole.parsed()::start).distinct().count() > 1;
-        if (whole.canBeInAClass() && !hasSeveralVariables) {
-            return List.of(whole);
+    private List<Part> split(Part inputPart) {
+        boolean hasSeveralVariables = inputPart.input().isVariable()
+                && inputPart
+                                .variables()
+                                .map(inputPart.parsed()::start)
+                                .distinct()
+                                .count()
+                        > 1;
+        if (inputPart.canBeInAClass() && !hasSeveralVariables) {
+            return List.of(inputPart);
         }
         List<Part> parts = new ArrayList<>();
         int offset = 0;
-        for (String snippet : snippets.apply(whole.text())) {
+        for (String snippet : snippetSplitter.apply(inputPart.text())) {
             ParsedInput input = ParsedInput.of(snippet);
-            offset = Math.max(offset, whole.text().indexOf(input.text().replaceFirst(";\\z", ""), offset));
-            int linesBefore = whole.text().substring(0, offset).split("\n", -1).length - 1;
+            offset = Math.max(offset, inputPart.text().indexOf(input.text().replaceFirst(";\\z", ""), offset));
+            int linesBefore = inputPart.text().substring(0, offset).split("\n", -1).length - 1;
             parts.add(new Part(
                     input,
-                    whole.isHelper()
-                            ? whole.line()
-                            : OptionalInt.of(whole.line().getAsInt() + linesBefore)));
+                    inputPart.isHelper()
+                            ? inputPart.line()
+                            : OptionalInt.of(inputPart.line().getAsInt() + linesBefore)));
         }
         return parts;
     }
@@ -108,12 +113,12 @@ public final class ProgramParts {
     private boolean isRecreation(Part part) {
         return part.input().isVariable()
                 && Recreation.isRecreation(
-                        part.input(), inOrder.stream().map(Part::input).toList());
+                        part.input(), partsInOrder.stream().map(Part::input).toList());
     }
 
     private void add(Part part) {
         ParsedInput input = part.input();
-        inOrder.add(part);
+        partsInOrder.add(part);
         if (input.isImport()) {
             imports.removeIf(each -> input.redefines(each.input()));
             imports.add(part);
@@ -124,7 +129,7 @@ public final class ProgramParts {
         } else {
             statements.add(part);
             if (!ParsedMembers.of("{" + part.text() + "\n;}").hasErrors()) {
-                inBlocks.add(part);
+                statementsLegalInBlock.add(part);
             }
         }
         if (!input.isDeclaration() || isBelowAStatement(part)) {
@@ -158,16 +163,16 @@ public final class ProgramParts {
      * predefined methods remain overloads only as members.
      */
     private void addHiddenOverloads() {
-        List<ParsedInput> own = declarations.stream()
+        List<ParsedInput> methodsWithPredefinedName = declarations.stream()
                 .map(Part::input)
                 .filter(each -> each.isMethod() && each.names().stream().anyMatch(Predefined.NAMES::contains))
                 .toList();
-        if (!own.isEmpty()) {
+        if (!methodsWithPredefinedName.isEmpty()) {
             Predefined.declarations(draft.cluster()).stream()
                     .filter(each -> !each.startsWith("import "))
                     .map(each -> ParsedInput.of("static " + each))
-                    .filter(each -> own.stream().anyMatch(each::overloads)
-                            && own.stream().noneMatch(each::redefines))
+                    .filter(each -> methodsWithPredefinedName.stream().anyMatch(each::overloads)
+                            && methodsWithPredefinedName.stream().noneMatch(each::redefines))
                     .map(each -> new Part(each, OptionalInt.empty()))
                     .forEach(this::add);
         }
@@ -191,27 +196,27 @@ public final class ProgramParts {
         return List.copyOf(declarations);
     }
 
-    List<Part> inOrder() {
-        return List.copyOf(inOrder);
+    List<Part> partsInOrder() {
+        return List.copyOf(partsInOrder);
     }
 
     /** The declarations, and between them the statements that are legal in a block. A bare expression such as {@code n + 1} is not. */
     List<Part> withStatements() {
-        return inOrder.stream()
-                .filter(each -> declarations.contains(each) || inBlocks.contains(each))
+        return partsInOrder.stream()
+                .filter(each -> declarations.contains(each) || statementsLegalInBlock.contains(each))
                 .toList();
     }
 
     /** The declarations and their set-up statements, without trial lines, and without helpers that only excluded lines use. */
     List<Part> members(TrialLines.Decision decision) {
-        List<Part> rest = withStatements().stream()
+        List<Part> candidateMembers = withStatements().stream()
                 .filter(each -> each.isStatement()
                         ? decision.setUp().containsKey(each)
                         : !decision.trialLines().contains(each))
                 .toList();
         Set<Part> used = Dependencies.reachedFrom(
-                rest.stream().filter(each -> !each.isHelper()).toList(), rest, Part::needs);
-        return rest.stream()
+                candidateMembers.stream().filter(each -> !each.isHelper()).toList(), candidateMembers, Part::needs);
+        return candidateMembers.stream()
                 .filter(each -> used.contains(each) || isPredefined(each))
                 .toList();
     }
@@ -242,8 +247,8 @@ public final class ProgramParts {
     }
 
     /** The trial lines, and the statements that are not set-up, in the order of the file. */
-    List<TrialLine> describe(TrialLines.Decision decision) {
-        Set<Part> loaded = Dependencies.reachedFrom(
+    List<TrialLine> describeTrialLines(TrialLines.Decision decision) {
+        Set<Part> partsLoadedWithProgram = Dependencies.reachedFrom(
                 declarations.stream().filter(each -> !each.isInitializer()).toList(), declarations, Part::needs);
         int lastTaskLine =
                 taskParts().mapToInt(each -> each.line().getAsInt()).max().orElse(0);
@@ -252,7 +257,8 @@ public final class ProgramParts {
                 .map(each -> new TrialLine(
                         each.line().getAsInt() + 1,
                         each.input().isVariable() ? List.copyOf(each.input().names()) : List.of(),
-                        !each.input().isDeclaration() || (isBelowAStatement(each) && !loaded.contains(each)),
+                        !each.input().isDeclaration()
+                                || (isBelowAStatement(each) && !partsLoadedWithProgram.contains(each)),
                         decision.leftOut().contains(each),
                         each.line().getAsInt() < lastTaskLine,
                         whySkipped(each, decision)))
@@ -262,40 +268,40 @@ public final class ProgramParts {
 
     /** The methods of the file that a check may call, or the classes that contain those methods. */
     Stream<Part> taskParts() {
-        return declarations.stream().filter(this::declaresTask);
+        return declarations.stream().filter(this::declaresTaskMethod);
     }
 
-    boolean declaresTask(Part part) {
+    boolean declaresTaskMethod(Part part) {
         return part.input().isDeclaration()
                 && !part.input().isVariable()
                 && !part.isHelper()
-                && part.input().methods().stream().anyMatch(draft::mayBeChecked);
+                && part.input().methods().stream().anyMatch(draft::mayBeCalledByCheck);
     }
 
     /** Why the line is not run. The class has only the last variable of each name, so javac cannot see effects on an earlier one. */
     private SkipReason whySkipped(Part line, TrialLines.Decision decision) {
-        SkipReason inClass = decision.whySkipped().apply(line);
+        SkipReason reasonFromClass = decision.whySkipped().apply(line);
         return replacedVariableOf(line)
-                .filter(any -> !inClass.isExperiment())
+                .filter(any -> !reasonFromClass.isExperiment())
                 .map(name -> new SkipReason(SkipReason.Kind.EARLIER_VARIABLE, name))
-                .orElse(inClass);
+                .orElse(reasonFromClass);
     }
 
     /** The variable that this line declares or uses, if a later declaration replaces that variable. */
     private Optional<String> replacedVariableOf(Part line) {
-        int index = inOrder.indexOf(line);
-        return inOrder.subList(0, index + 1).stream()
+        int index = partsInOrder.indexOf(line);
+        return partsInOrder.subList(0, index + 1).stream()
                 .filter(each -> each.input().isVariable() && (each.equals(line) || line.needs(each)))
                 .filter(earlier -> declarations.stream()
-                        .anyMatch(later ->
-                                inOrder.indexOf(later) > index && later.input().redefines(earlier.input())))
+                        .anyMatch(later -> partsInOrder.indexOf(later) > index
+                                && later.input().redefines(earlier.input())))
                 .findFirst()
                 .map(SetUp::firstName);
     }
 
     /** The trial lines of a program that has no members. */
-    public List<TrialLine> describe() {
-        return describe(TrialLines.Decision.NONE);
+    public List<TrialLine> describeTrialLines() {
+        return describeTrialLines(TrialLines.Decision.NONE);
     }
 
     /** Whether the part uses a variable that is declared again. In JShell it sees the earlier version, which may have another type. */
@@ -306,7 +312,7 @@ public final class ProgramParts {
     /** Whether text outside the class could declare that name, as the shell line {@code TOPIC=pears} does. JShell declares {@code $1}. */
     boolean mayBeDeclaredOutside(String name) {
         return name.matches("\\$\\d+")
-                || Stream.concat(outside.stream(), sourceFiles.stream())
+                || Stream.concat(textsOutsideClass.stream(), sourceFiles.stream())
                         .anyMatch(each -> new JavaWords(each).contain(name));
     }
 }

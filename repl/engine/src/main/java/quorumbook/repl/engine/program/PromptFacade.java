@@ -34,22 +34,22 @@ public final class PromptFacade {
     private static final String CONSTRUCTOR = "<init>";
     private static final int ACCESS = Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED | Opcodes.ACC_PUBLIC;
     private static final int PUBLIC_STATIC = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC;
-    private static final String PROGRAM_PREFIX = internal(GeneratedNames.PROGRAM_PREFIX);
+    private static final String PROGRAM_PREFIX = internalName(GeneratedNames.PROGRAM_PREFIX);
 
     private final String program;
     private final String fileName;
-    private final IntFunction<OptionalInt> lines;
+    private final IntFunction<OptionalInt> lineMapping;
     private final Map<String, String> clients;
     private final ClassWriter facade = new ClassWriter(ClassWriter.COMPUTE_MAXS);
 
     /**
-     * @param lines maps a line of the generated source to the line number that stack traces show
+     * @param lineMapping maps a line of the generated source to the line number that stack traces show
      * @param clients see {@link ProgramClass#classFiles}
      */
-    PromptFacade(String className, String fileName, IntFunction<OptionalInt> lines, Map<String, String> clients) {
-        this.program = internal(className);
+    PromptFacade(String className, String fileName, IntFunction<OptionalInt> lineMapping, Map<String, String> clients) {
+        this.program = internalName(className);
         this.fileName = fileName;
-        this.lines = lines;
+        this.lineMapping = lineMapping;
         this.clients = clients;
     }
 
@@ -63,7 +63,7 @@ public final class PromptFacade {
         return GETTER + field;
     }
 
-    private static String internal(String className) {
+    private static String internalName(String className) {
         return className.replace('.', '/');
     }
 
@@ -95,7 +95,7 @@ public final class PromptFacade {
     }
 
     private static void callProgramInstances(MethodVisitor code, String method, String program, Class<?> result) {
-        code.visitLdcInsn(Type.getObjectType(internal(program)));
+        code.visitLdcInsn(Type.getObjectType(internalName(program)));
         code.visitMethodInsn(
                 Opcodes.INVOKESTATIC,
                 Type.getInternalName(ProgramInstances.class),
@@ -140,7 +140,7 @@ public final class PromptFacade {
         forward(code, descriptor, 0, isStatic, () -> code.visitFieldInsn(opcode, program, field, type));
     }
 
-    private static boolean has(int access, int flag) {
+    private static boolean hasFlag(int access, int flag) {
         return (access & flag) != 0;
     }
 
@@ -176,19 +176,19 @@ public final class PromptFacade {
             boolean isMember = program.equals(outer);
             if (isMember && inner.equals(name)) {
                 isMemberType = true;
-                isInner = !has(access, Opcodes.ACC_STATIC);
+                isInner = !hasFlag(access, Opcodes.ACC_STATIC);
             }
-            int opened = isMember ? (access & ~ACCESS) | PUBLIC_STATIC : access;
-            super.visitInnerClass(inner, outer, simpleName, opened);
+            int publicAccess = isMember ? (access & ~ACCESS) | PUBLIC_STATIC : access;
+            super.visitInnerClass(inner, outer, simpleName, publicAccess);
             if (name.equals(program)) {
-                facade.visitInnerClass(inner, outer, simpleName, opened);
+                facade.visitInnerClass(inner, outer, simpleName, publicAccess);
             }
         }
 
         @Override
         public FieldVisitor visitField(int access, String field, String type, String signature, Object constant) {
-            if (name.equals(program) && !has(access, Opcodes.ACC_SYNTHETIC)) {
-                boolean isStatic = has(access, Opcodes.ACC_STATIC);
+            if (name.equals(program) && !hasFlag(access, Opcodes.ACC_SYNTHETIC)) {
+                boolean isStatic = hasFlag(access, Opcodes.ACC_STATIC);
                 facade.visitField(PUBLIC_STATIC | (access & Opcodes.ACC_FINAL), field, type, signature, constant)
                         .visitEnd();
                 int read = isStatic ? Opcodes.GETSTATIC : Opcodes.GETFIELD;
@@ -198,7 +198,7 @@ public final class PromptFacade {
             }
             // The JVM lets only a static initializer assign a static final field. The initializer becomes a method, so
             // remove "final".
-            boolean isAssignedLate = name.equals(program) && has(access, Opcodes.ACC_STATIC) && constant == null;
+            boolean isAssignedLate = name.equals(program) && hasFlag(access, Opcodes.ACC_STATIC) && constant == null;
             return super.visitField(
                     isAssignedLate ? access & ~Opcodes.ACC_FINAL : access, field, type, signature, constant);
         }
@@ -211,9 +211,9 @@ public final class PromptFacade {
                         access | Opcodes.ACC_SYNTHETIC, GeneratedNames.STATIC_INITIALIZER, descriptor, null, null));
             }
             int varargs = access & Opcodes.ACC_VARARGS;
-            int written = access;
-            if (name.equals(program) && !method.startsWith("<") && !has(access, Opcodes.ACC_SYNTHETIC)) {
-                boolean isStatic = has(access, Opcodes.ACC_STATIC);
+            int newAccess = access;
+            if (name.equals(program) && !method.startsWith("<") && !hasFlag(access, Opcodes.ACC_SYNTHETIC)) {
+                boolean isStatic = hasFlag(access, Opcodes.ACC_STATIC);
                 int invoke = isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
                 MethodVisitor code = facade.visitMethod(PUBLIC_STATIC | varargs, method, descriptor, signature, thrown);
                 forward(
@@ -224,20 +224,21 @@ public final class PromptFacade {
                         () -> code.visitMethodInsn(invoke, program, method, descriptor, false));
             } else if (isMemberType && method.equals(CONSTRUCTOR)) {
                 // Kafka creates a partitioner or a serializer only through a public constructor.
-                written = (access & ~ACCESS) | Opcodes.ACC_PUBLIC;
+                newAccess = (access & ~ACCESS) | Opcodes.ACC_PUBLIC;
                 if (isInner) {
-                    String shorter = descriptor.replace("(L" + program + ";", "(");
-                    MethodVisitor code = super.visitMethod(written, method, shorter, signature, thrown);
+                    String descriptorWithoutOuter = descriptor.replace("(L" + program + ";", "(");
+                    MethodVisitor code =
+                            super.visitMethod(newAccess, method, descriptorWithoutOuter, signature, thrown);
                     forward(
                             code,
-                            shorter,
+                            descriptorWithoutOuter,
                             1,
                             false,
                             () -> code.visitMethodInsn(Opcodes.INVOKESPECIAL, name, method, descriptor, false));
-                    written |= Opcodes.ACC_SYNTHETIC;
+                    newAccess |= Opcodes.ACC_SYNTHETIC;
                 }
             }
-            return new CodeAdapter(super.visitMethod(written, method, descriptor, signature, thrown));
+            return new CodeAdapter(super.visitMethod(newAccess, method, descriptor, signature, thrown));
         }
     }
 
@@ -248,14 +249,15 @@ public final class PromptFacade {
 
         @Override
         public void visitLineNumber(int line, Label start) {
-            lines.apply(line).ifPresent(reported -> super.visitLineNumber(reported, start));
+            lineMapping.apply(line).ifPresent(reported -> super.visitLineNumber(reported, start));
         }
 
         /** Redirects {@code zk} and {@code admin} to the prompt's variables, as both the program and a typed line may assign them. */
         @Override
         public void visitFieldInsn(int opcode, String owner, String field, String type) {
-            String atPrompt = owner.equals(internal(JavaFile.WORKBOOK)) ? clients.get(field) : null;
-            super.visitFieldInsn(opcode, atPrompt == null ? owner : internal(atPrompt), field, type);
+            String promptVariableOwner = owner.equals(internalName(JavaFile.WORKBOOK)) ? clients.get(field) : null;
+            super.visitFieldInsn(
+                    opcode, promptVariableOwner == null ? owner : internalName(promptVariableOwner), field, type);
         }
     }
 

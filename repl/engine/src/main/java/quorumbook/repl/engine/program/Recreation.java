@@ -19,24 +19,24 @@ public final class Recreation {
     /**
      * Whether {@code variable} repeats an earlier declaration in this way.
      *
-     * @param earlier the inputs before {@code variable}, in their order
+     * @param earlierInputs the inputs before {@code variable}, in their order
      */
-    public static boolean isRecreation(ParsedInput variable, List<ParsedInput> earlier) {
+    public static boolean isRecreation(ParsedInput variable, List<ParsedInput> earlierInputs) {
         Optional<ParsedInput> previous =
-                earlier.stream().filter(variable::redefines).reduce((upper, lower) -> lower);
-        List<ParsedInput> users = previous
+                earlierInputs.stream().filter(variable::redefines).reduce((upper, lower) -> lower);
+        List<ParsedInput> inputsUsingVariable = previous
                 .filter(each ->
                         createdClass(each).isPresent() && createdClass(each).equals(createdClass(variable)))
                 .stream()
-                .flatMap(each -> earlier.stream().skip(earlier.lastIndexOf(each)))
+                .flatMap(each -> earlierInputs.stream().skip(earlierInputs.lastIndexOf(each)))
                 .filter(each -> each.needs(variable))
                 .toList();
         boolean hasDoubleBraces = previous.flatMap(Recreation::onlyVariable)
                 .flatMap(Recreation::creation)
                 .map(NewClassTree::getClassBody)
                 .isPresent();
-        boolean wasSetUp = hasDoubleBraces || !users.stream().allMatch(ParsedInput::isDeclaration);
-        return wasSetUp && users.stream().anyMatch(ParsedInput::isVariable);
+        boolean wasConfigured = hasDoubleBraces || !inputsUsingVariable.stream().allMatch(ParsedInput::isDeclaration);
+        return wasConfigured && inputsUsingVariable.stream().anyMatch(ParsedInput::isVariable);
     }
 
     private static Optional<String> createdClass(ParsedInput input) {

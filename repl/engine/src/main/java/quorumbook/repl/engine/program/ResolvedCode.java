@@ -105,7 +105,7 @@ final class ResolvedCode {
      * The members of the program that some code uses and assigns, its string literals and its effects. A method's name ends with an opening
      * parenthesis, and stands for all its overloads.
      */
-    record Facts(Set<String> used, Set<String> assigned, Set<String> strings, Set<Effect> effects) {
+    record Facts(Set<String> used, Set<String> assignedMembers, Set<String> strings, Set<Effect> effects) {
         private Facts() {
             this(new HashSet<>(), new HashSet<>(), new HashSet<>(), EnumSet.noneOf(Effect.class));
         }
@@ -123,13 +123,13 @@ final class ResolvedCode {
         }
     }
 
-    private final Map<Part, Facts> whole = new HashMap<>();
-    private final Map<Part, Facts> immediate = new HashMap<>();
+    private final Map<Part, Facts> allFactsByPart = new HashMap<>();
+    private final Map<Part, Facts> immediateFactsByPart = new HashMap<>();
     private final Map<Part, LineEffects> effects = new HashMap<>();
-    private final Set<String> settings = new HashSet<>();
+    private final Set<String> settingsVariables = new HashSet<>();
     private final List<PartError> errors;
 
-    ResolvedCode(ClassSource source, SourceCompiler compiler, Part first, ProgramDraft draft) {
+    ResolvedCode(ClassSource source, SourceCompiler compiler, Part fallbackPart, ProgramDraft draft) {
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         JavacTask task = compiler.task(List.of(source), diagnostics);
         CompilationUnitTree unit = JavaParsing.parse(task);
@@ -147,13 +147,13 @@ final class ResolvedCode {
                     .ifPresent(part -> {
                         new Scanner(task, part).scan(member, program);
                         if (!(member instanceof MethodTree)) {
-                            new EffectScanner(task, draft::mayBeChecked, effects(part)).scan(member, program);
+                            new EffectScanner(task, draft::mayBeCalledByCheck, effects(part)).scan(member, program);
                         }
                     });
         }
         this.errors = diagnostics.getDiagnostics().stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
-                .map(each -> PartError.of(each, source, first))
+                .map(each -> PartError.of(each, source, fallbackPart))
                 .toList();
         // javac leaves names unresolved around an error, so for a part with an error, add the names that the parser
         // found.
@@ -161,18 +161,18 @@ final class ResolvedCode {
                 .filter(each -> !each.isUncaughtException())
                 .map(PartError::part)
                 .forEach(part -> {
-                    whole(part).used().addAll(part.input().uses());
-                    immediate(part).used().addAll(part.input().uses());
+                    allFacts(part).used().addAll(part.input().uses());
+                    immediateFacts(part).used().addAll(part.input().uses());
                 });
     }
 
-    Facts whole(Part part) {
-        return whole.computeIfAbsent(part, any -> new Facts());
+    Facts allFacts(Part part) {
+        return allFactsByPart.computeIfAbsent(part, any -> new Facts());
     }
 
     /** The part's facts without its lambdas, method references and methods of anonymous classes, which run only when called. */
-    Facts immediate(Part part) {
-        return immediate.computeIfAbsent(part, any -> new Facts());
+    Facts immediateFacts(Part part) {
+        return immediateFactsByPart.computeIfAbsent(part, any -> new Facts());
     }
 
     LineEffects effects(Part line) {
@@ -181,7 +181,7 @@ final class ResolvedCode {
 
     /** Whether that variable is a {@code Properties} object, or another map from which a client is created. */
     boolean holdsSettings(Part variable) {
-        return variable.input().names().stream().anyMatch(settings::contains);
+        return variable.input().names().stream().anyMatch(settingsVariables::contains);
     }
 
     List<PartError> errors() {
@@ -219,7 +219,7 @@ final class ResolvedCode {
             this.types = task.getTypes();
             this.elements = task.getElements();
             this.part = part;
-            this.targets = List.of(whole(part), immediate(part));
+            this.targets = List.of(allFacts(part), immediateFacts(part));
         }
 
         @Override
@@ -227,11 +227,11 @@ final class ResolvedCode {
             if (tree == null) {
                 return null;
             }
-            List<Facts> around = targets;
+            List<Facts> outerTargets = targets;
             boolean isAnonymousMethod =
                     tree instanceof MethodTree && parent.getParentPath().getLeaf() instanceof NewClassTree;
             if (isAnonymousMethod || tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree) {
-                targets = List.of(whole(part));
+                targets = List.of(allFacts(part));
             }
             TreePath path = new TreePath(parent, tree);
             Element element = trees.getElement(path);
@@ -243,16 +243,16 @@ final class ResolvedCode {
                 case IDENTIFIER, MEMBER_SELECT -> noteUse(path, element);
                 case VARIABLE -> noteVariable(element);
                 case WHILE_LOOP, DO_WHILE_LOOP, FOR_LOOP -> noteLoop(tree);
-                case STRING_LITERAL -> whole(part).strings().add(String.valueOf(((LiteralTree) tree).getValue()));
+                case STRING_LITERAL -> allFacts(part).strings().add(String.valueOf(((LiteralTree) tree).getValue()));
                 default -> {}
             }
             super.scan(tree, path);
-            targets = around;
+            targets = outerTargets;
             return null;
         }
 
         private void noteLoop(Tree loop) {
-            if (!(loop instanceof ForLoopTree counting) || counting.getCondition() == null) {
+            if (!(loop instanceof ForLoopTree forLoop) || forLoop.getCondition() == null) {
                 add(Effect.LOOPS);
             }
         }
@@ -279,9 +279,9 @@ final class ResolvedCode {
                     Assignments.target(path.getParentPath().getLeaf()).equals(Optional.of(path.getLeaf()));
             for (Facts each : targets) {
                 member.ifPresent(each.used()::add);
-                member.filter(any -> isAssigned).ifPresent(each.assigned()::add);
+                member.filter(any -> isAssigned).ifPresent(each.assignedMembers()::add);
             }
-            member.filter(any -> isSettings(path)).ifPresent(settings::add);
+            member.filter(any -> isSettings(path)).ifPresent(settingsVariables::add);
             if (!(element instanceof TypeElement)
                     && isSubtypeOfAny(trees.getTypeMirror(path), Predefined.CLIENT_TYPES, types)) {
                 add(Effect.USES_CLIENT);

@@ -28,119 +28,128 @@ import quorumbook.repl.input.Dependencies;
 final class SetUp {
     private final ProgramParts parts;
     private final ResolvedCode code;
-    private final Set<Part> ofTask;
+    private final Set<Part> taskMembers;
     private final Function<Part, List<Part>> sharedWithBackground;
-    private final List<Part> inOrder;
+    private final List<Part> partsInOrder;
     private final List<Part> candidates;
 
     /**
-     * @param ofTask the members that the task methods rely on
+     * @param taskMembers the members that the task methods rely on
      * @param sharedWithBackground for a line that starts background work, the fields that both this work and the task methods use
      */
-    SetUp(ProgramParts parts, ResolvedCode code, Set<Part> ofTask, Function<Part, List<Part>> sharedWithBackground) {
+    SetUp(
+            ProgramParts parts,
+            ResolvedCode code,
+            Set<Part> taskMembers,
+            Function<Part, List<Part>> sharedWithBackground) {
         this.parts = parts;
         this.code = code;
-        this.ofTask = ofTask;
+        this.taskMembers = taskMembers;
         this.sharedWithBackground = sharedWithBackground;
-        this.inOrder = parts.inOrder();
+        this.partsInOrder = parts.partsInOrder();
         this.candidates = parts.withStatements().stream()
                 .filter(each ->
-                        (each.isStatement() || each.isInitializer()) && !each.isHelper() && !ofTask.contains(each))
+                        (each.isStatement() || each.isInitializer()) && !each.isHelper() && !taskMembers.contains(each))
                 .toList();
     }
 
     /** The set-up lines of these members, and of the variables that those lines use. Each line maps to the names that it sets up. */
-    Map<Part, Set<String>> of(Collection<Part> members) {
-        Set<Part> needed = new HashSet<>(members);
-        Map<Part, Set<String>> found = new HashMap<>();
+    Map<Part, Set<String>> setUpLinesOf(Collection<Part> members) {
+        Set<Part> neededMembers = new HashSet<>(members);
+        Map<Part, Set<String>> setUpLines = new HashMap<>();
         do {
             for (Part line : candidates) {
-                if (isSetUp(line, needed)) {
-                    found.put(line, namesSetUpBy(line));
+                if (isSetUp(line, neededMembers)) {
+                    setUpLines.put(line, namesSetUpBy(line));
                 }
             }
-        } while (needed.addAll(reachedFrom(found.keySet())));
-        return found;
+        } while (neededMembers.addAll(reachedFrom(setUpLines.keySet())));
+        return setUpLines;
     }
 
     /** The members that the task methods rely on, and the members that their set-up lines use. */
     Set<Part> neededByTask() {
-        Set<Part> needed = new HashSet<>(ofTask);
-        needed.addAll(reachedFrom(of(ofTask).keySet()));
-        return needed;
+        Set<Part> neededMembers = new HashSet<>(taskMembers);
+        neededMembers.addAll(reachedFrom(setUpLinesOf(taskMembers).keySet()));
+        return neededMembers;
     }
 
     /** The lines that change something that the task's methods use, but are not set-up. */
-    List<Part> leftOut(Map<Part, Set<String>> setUp, Set<Part> needed) {
+    List<Part> leftOutLines(Map<Part, Set<String>> setUp, Set<Part> neededMembers) {
         return candidates.stream()
-                .filter(line -> !setUp.containsKey(line) && !triesHelper(line))
-                .filter(line -> prepares(line, needed)
+                .filter(line -> !setUp.containsKey(line) && !sendsRequestThroughTaskHelper(line))
+                .filter(line -> preparesNeededState(line, neededMembers)
                         || setUp.values().stream()
-                                .anyMatch(names -> !Collections.disjoint(names, code.effects(line).undone)))
+                                .anyMatch(names -> !Collections.disjoint(names, code.effects(line).undoneFields)))
                 .toList();
     }
 
-    /** Whether the line changes something that the {@code needed} members use, or starts work that shares a variable with the task. */
-    private boolean prepares(Part line, Set<Part> needed) {
-        return !changedBy(line, needed).isEmpty()
-                || changesPredefined(line, needed)
-                || !sharedBy(line).isEmpty();
+    /** Whether the line changes something that the {@code neededMembers} members use, or starts work that shares a variable with the task. */
+    private boolean preparesNeededState(Part line, Set<Part> neededMembers) {
+        return !variablesChangedBy(line, neededMembers).isEmpty()
+                || changesPredefined(line, neededMembers)
+                || !fieldsSharedWithBackgroundWork(line).isEmpty();
     }
 
-    private boolean isSetUp(Part line, Set<Part> needed) {
-        return isInPlace(line, needed) && disqualification(line, needed).isEmpty();
+    private boolean isSetUp(Part line, Set<Part> neededMembers) {
+        return isAtAllowedPosition(line, neededMembers)
+                && disqualification(line, neededMembers).isEmpty();
     }
 
     /**
      * Explains why a line is not set-up. The line's position is the last reason that is considered, because the advice to move the line
      * would not help while another reason applies.
      */
-    SkipReason whySkipped(Part line, Set<Part> needed) {
-        boolean prepares = prepares(line, needed);
-        if (!prepares && line.input().isVariable()) {
+    SkipReason whySkipped(Part line, Set<Part> neededMembers) {
+        boolean preparesNeededState = preparesNeededState(line, neededMembers);
+        if (!preparesNeededState && line.input().isVariable()) {
             return new SkipReason(Kind.NO_FIELD, firstName(line));
         }
         Optional<SkipReason> disqualification =
-                candidates.contains(line) ? disqualification(line, needed) : Optional.empty();
+                candidates.contains(line) ? disqualification(line, neededMembers) : Optional.empty();
         if (disqualification.isPresent()) {
-            boolean isMixed = disqualification.get().kind() == Kind.REQUEST && isInPlace(line, needed);
-            return isMixed
+            boolean mixesSetUpWithRequest =
+                    disqualification.get().kind() == Kind.REQUEST && isAtAllowedPosition(line, neededMembers);
+            return mixesSetUpWithRequest
                     ? new SkipReason(
                             Kind.SET_UP_WITH_REQUEST, disqualification.get().name())
                     : disqualification.get();
         }
-        if (!prepares) {
+        if (!preparesNeededState) {
             return new SkipReason(Kind.NO_CHANGE, "");
         }
         boolean canMoveUp = reachedFrom(List.of(line)).stream()
                 .filter(each -> each.input().isVariable() && !each.equals(line))
-                .allMatch(each ->
-                        inOrder.subList(0, inOrder.indexOf(each) + 1).stream().noneMatch(this::declaresOrCallsTask));
+                .allMatch(each -> partsInOrder.subList(0, partsInOrder.indexOf(each) + 1).stream()
+                        .noneMatch(this::declaresOrCallsTaskMethod));
         return canMoveUp ? new SkipReason(Kind.TEST_DATA, "") : SkipReason.NOT_IN_PLACE;
     }
 
-    private boolean isInPlace(Part line, Set<Part> needed) {
-        List<Part> changed = changedBy(line, needed);
+    private boolean isAtAllowedPosition(Part line, Set<Part> neededMembers) {
+        List<Part> changed = variablesChangedBy(line, neededMembers);
         LineEffects effects = code.effects(line);
-        boolean onlyStartsWork = !sharedBy(line).isEmpty() && effects.started.containsAll(effects.changed);
+        boolean onlyStartsWork = !fieldsSharedWithBackgroundWork(line).isEmpty()
+                && effects.startedFields.containsAll(effects.changedFields);
         // A predefined variable counts as declared above the whole file, so its set-up must be above the task's
         // methods.
         return changed.isEmpty() || onlyStartsWork
-                ? startsWorkInPlace(line) || (changesPredefined(line, needed) && isAboveTask(line))
-                : changed.stream().allMatch(variable -> isAboveTask(line) || isDirectlyBelow(line, variable));
+                ? startsWorkAtAllowedPosition(line)
+                        || (changesPredefined(line, neededMembers) && isAboveTaskMethod(line))
+                : changed.stream().allMatch(variable -> isAboveTaskMethod(line) || isDirectlyBelow(line, variable));
     }
 
     /** The reason why the line cannot be set-up, wherever it is in the file. Empty if there is none. */
-    private Optional<SkipReason> disqualification(Part line, Set<Part> needed) {
+    private Optional<SkipReason> disqualification(Part line, Set<Part> neededMembers) {
         LineEffects effects = code.effects(line);
-        boolean onlyCallsHelperForResult = !changedBy(line, needed).isEmpty()
-                && effects.changedAsSideEffect.containsAll(effects.changed)
-                && !isOnlyAssignment(line);
-        return experimentIn(line)
+        boolean onlyCallsHelperForResult =
+                !variablesChangedBy(line, neededMembers).isEmpty()
+                        && effects.changedAsSideEffect.containsAll(effects.changedFields)
+                        && !isOnlyAssignment(line);
+        return experimentReason(line)
                 .or(() -> reachedFrom(List.of(line)).stream()
-                        .filter(each ->
-                                candidates.contains(each) && experimentIn(each).isPresent())
-                        .min(Comparator.comparingInt(inOrder::indexOf))
+                        .filter(each -> candidates.contains(each)
+                                && experimentReason(each).isPresent())
+                        .min(Comparator.comparingInt(partsInOrder::indexOf))
                         .map(used -> new SkipReason(Kind.USES_EXPERIMENT, firstName(used))))
                 .or(() -> reasonIf(onlyCallsHelperForResult, Kind.ASKS_FOR_RESULT))
                 .or(() -> reasonIf(isUndoneAboveTask(line), Kind.UNDONE))
@@ -155,8 +164,8 @@ final class SetUp {
         return variable.input().declarations().get(0).name();
     }
 
-    private boolean changesPredefined(Part line, Set<Part> needed) {
-        return needed.stream()
+    private boolean changesPredefined(Part line, Set<Part> neededMembers) {
+        return neededMembers.stream()
                 .anyMatch(each -> !Collections.disjoint(each.input().uses(), code.effects(line).changedPredefined));
     }
 
@@ -164,41 +173,43 @@ final class SetUp {
      * Whether the line starts background work at a position where it counts as set-up. Below the task methods, a thread without a loop is
      * not set-up: it only supplies data to the learner's own call of a task method, or stops that call.
      */
-    private boolean startsWorkInPlace(Part line) {
-        if (sharedBy(line).isEmpty()) {
+    private boolean startsWorkAtAllowedPosition(Part line) {
+        if (fieldsSharedWithBackgroundWork(line).isEmpty()) {
             return false;
         }
         boolean keepsRunning = reachedFrom(List.of(line)).stream()
                 .anyMatch(each ->
-                        !Collections.disjoint(code.whole(each).effects(), Set.of(Effect.LOOPS, Effect.REPEATS)));
-        return isAboveTask(line)
+                        !Collections.disjoint(code.allFacts(each).effects(), Set.of(Effect.LOOPS, Effect.REPEATS)));
+        return isAboveTaskMethod(line)
                 || (keepsRunning
-                        && declaring(code.effects(line).started).anyMatch(thread -> isDirectlyBelow(line, thread)));
+                        && partsDeclaring(code.effects(line).startedFields)
+                                .anyMatch(thread -> isDirectlyBelow(line, thread)));
     }
 
-    private List<Part> sharedBy(Part line) {
-        return code.effects(line).startsWork ? sharedWithBackground.apply(line) : List.of();
+    private List<Part> fieldsSharedWithBackgroundWork(Part line) {
+        return code.effects(line).startsBackgroundWork ? sharedWithBackground.apply(line) : List.of();
     }
 
     /**
      * The needed variables that the line changes. A line above a variable's declaration changes an earlier version of the variable, which
      * matters only if a field was initialized from that version.
      */
-    private List<Part> changedBy(Part line, Set<Part> needed) {
-        return declaring(code.effects(line).changed)
-                .filter(needed::contains)
-                .filter(variable -> inOrder.indexOf(variable) < inOrder.indexOf(line)
+    private List<Part> variablesChangedBy(Part line, Set<Part> neededMembers) {
+        return partsDeclaring(code.effects(line).changedFields)
+                .filter(neededMembers::contains)
+                .filter(variable -> partsInOrder.indexOf(variable) < partsInOrder.indexOf(line)
                         || between(line, variable)
-                                .anyMatch(
-                                        each -> needed.contains(each) && each.isInitializer() && each.needs(variable)))
+                                .anyMatch(each ->
+                                        neededMembers.contains(each) && each.isInitializer() && each.needs(variable)))
                 .toList();
     }
 
     private Set<String> namesSetUpBy(Part line) {
-        Set<String> names = new HashSet<>(code.effects(line).changed);
-        names.addAll(code.effects(line).started);
+        Set<String> names = new HashSet<>(code.effects(line).changedFields);
+        names.addAll(code.effects(line).startedFields);
         if (names.isEmpty()) {
-            sharedBy(line).forEach(each -> names.addAll(each.input().names()));
+            fieldsSharedWithBackgroundWork(line)
+                    .forEach(each -> names.addAll(each.input().names()));
         }
         names.addAll(code.effects(line).changedPredefined);
         return names;
@@ -208,12 +219,12 @@ final class SetUp {
      * Whether a task method is declared below the line, before any call of a task method. A line that precedes such a call is test data for
      * the call, even between two task methods.
      */
-    private boolean isAboveTask(Part line) {
-        return inOrder.stream()
-                .skip(inOrder.indexOf(line) + 1L)
-                .filter(this::declaresOrCallsTask)
+    private boolean isAboveTaskMethod(Part line) {
+        return partsInOrder.stream()
+                .skip(partsInOrder.indexOf(line) + 1L)
+                .filter(this::declaresOrCallsTaskMethod)
                 .findFirst()
-                .filter(next -> !code.effects(next).callsTask)
+                .filter(next -> !code.effects(next).callsTaskMethod)
                 .isPresent();
     }
 
@@ -224,8 +235,9 @@ final class SetUp {
         // Client settings are never test data, so their set-up may continue past a task method's declaration, up to a
         // call.
         return between(latest, line)
-                .noneMatch(each ->
-                        code.holdsSettings(variable) ? code.effects(each).callsTask : declaresOrCallsTask(each));
+                .noneMatch(each -> code.holdsSettings(variable)
+                        ? code.effects(each).callsTaskMethod
+                        : declaresOrCallsTaskMethod(each));
     }
 
     /** Whether the line gives a null variable its first object. The task methods need that object, so the line is not test data. */
@@ -237,13 +249,13 @@ final class SetUp {
                 .anyMatch(line::equals);
     }
 
-    private boolean declaresOrCallsTask(Part part) {
-        return code.effects(part).callsTask || parts.declaresTask(part);
+    private boolean declaresOrCallsTaskMethod(Part part) {
+        return code.effects(part).callsTaskMethod || parts.declaresTaskMethod(part);
     }
 
     /** The parts from {@code upper} to {@code lower}, both included. */
     private Stream<Part> between(Part upper, Part lower) {
-        return inOrder.stream().limit(inOrder.indexOf(lower) + 1L).skip(inOrder.indexOf(upper));
+        return partsInOrder.stream().limit(partsInOrder.indexOf(lower) + 1L).skip(partsInOrder.indexOf(upper));
     }
 
     private boolean compilesInClass(Part line) {
@@ -259,16 +271,19 @@ final class SetUp {
         Set<String> names = namesSetUpBy(line);
         return candidates.stream()
                 .skip(candidates.indexOf(line))
-                .anyMatch(each -> !Collections.disjoint(code.effects(each).undone, names) && isAboveTask(each));
+                .anyMatch(each ->
+                        !Collections.disjoint(code.effects(each).undoneFields, names) && isAboveTaskMethod(each));
     }
 
-    private Optional<SkipReason> experimentIn(Part line) {
+    private Optional<SkipReason> experimentReason(Part line) {
         LineEffects effects = code.effects(line);
-        boolean triesTaskInBackground = effects.startsWork
-                && sharedBy(line).isEmpty()
-                && reachedFrom(List.of(line)).stream().anyMatch(this::declaresOrCallsTask);
-        return reasonIf(effects.callsTask || triesTaskInBackground, Kind.CALLS_TASK)
-                .or(() -> effects.endings.stream().findFirst().map(name -> new SkipReason(Kind.ENDS_SOMETHING, name)))
+        boolean triesTaskInBackground = effects.startsBackgroundWork
+                && fieldsSharedWithBackgroundWork(line).isEmpty()
+                && reachedFrom(List.of(line)).stream().anyMatch(this::declaresOrCallsTaskMethod);
+        return reasonIf(effects.callsTaskMethod || triesTaskInBackground, Kind.CALLS_TASK)
+                .or(() -> effects.closingCalls.stream()
+                        .findFirst()
+                        .map(name -> new SkipReason(Kind.ENDS_SOMETHING, name)))
                 .or(() -> effects.requests.stream()
                         .findFirst()
                         .filter(any -> !isOnlyAssignment(line))
@@ -277,34 +292,35 @@ final class SetUp {
 
     /** Whether a field that the task methods rely on would have no value at all without this line. */
     private boolean isOnlyAssignment(Part line) {
-        return ofTask.stream()
+        return taskMembers.stream()
                 .flatMap(Part::variables)
                 .anyMatch(field -> isLeftUnassigned(field) && assigns(line, field));
     }
 
     private boolean isLeftUnassigned(VariableTree field) {
         return field.getInitializer() == null
-                && !isAssignedBy(ofTask, field.getName().toString());
+                && !isAssignedBy(taskMembers, field.getName().toString());
     }
 
     private boolean assigns(Part line, VariableTree field) {
         String name = field.getName().toString();
-        return code.effects(line).changed.contains(name) && isAssignedBy(reachedFrom(List.of(line)), name);
+        return code.effects(line).changedFields.contains(name) && isAssignedBy(reachedFrom(List.of(line)), name);
     }
 
     private boolean isAssignedBy(Set<Part> users, String field) {
-        return users.stream().anyMatch(each -> code.whole(each).assigned().contains(field));
+        return users.stream()
+                .anyMatch(each -> code.allFacts(each).assignedMembers().contains(field));
     }
 
     /** Whether the line sends a request through a method that the task methods call too, so that workers make the change anyway. */
-    private boolean triesHelper(Part line) {
+    private boolean sendsRequestThroughTaskHelper(Part line) {
         return !code.effects(line).requests.isEmpty()
-                && ofTask.stream()
-                        .anyMatch(each ->
-                                each.input().isMethod() && code.immediate(line).uses(each));
+                && taskMembers.stream()
+                        .anyMatch(each -> each.input().isMethod()
+                                && code.immediateFacts(line).uses(each));
     }
 
-    private Stream<Part> declaring(Set<String> names) {
+    private Stream<Part> partsDeclaring(Set<String> names) {
         return parts.declarations().stream()
                 .filter(each -> !each.input().isMethod()
                         && !Collections.disjoint(each.input().names(), names));
@@ -312,6 +328,6 @@ final class SetUp {
 
     private Set<Part> reachedFrom(Collection<Part> roots) {
         return Dependencies.reachedFrom(
-                roots, parts.declarations(), (user, each) -> code.whole(user).uses(each));
+                roots, parts.declarations(), (user, each) -> code.allFacts(user).uses(each));
     }
 }

@@ -28,11 +28,11 @@ public record SkipReason(Kind kind, String name) {
         TEST_DATA("In this position, it counts as data for trying the task's methods.", Remedy.MOVE_UP),
         NOT_IN_PLACE("In this position, it does not count as set-up.", Remedy.CALL_FROM_FIELD);
 
-        private final String why;
+        private final String explanationTemplate;
         private final Remedy remedy;
 
-        Kind(String why, Remedy remedy) {
-            this.why = why;
+        Kind(String explanationTemplate, Remedy remedy) {
+            this.explanationTemplate = explanationTemplate;
             this.remedy = remedy;
         }
     }
@@ -46,7 +46,7 @@ public record SkipReason(Kind kind, String name) {
         CALL_FROM_FIELD(
                 "If your methods need it, put it into a method that returns true, and call that in its place: {0}");
 
-        private static final String FIELD = "private boolean ready = prepare();";
+        private static final String EXAMPLE_FIELD = "private boolean ready = prepare();";
 
         private final String text;
 
@@ -55,7 +55,7 @@ public record SkipReason(Kind kind, String name) {
         }
 
         String text() {
-            return Texts.of(text, FIELD);
+            return Texts.of(text, EXAMPLE_FIELD);
         }
     }
 
@@ -65,7 +65,7 @@ public record SkipReason(Kind kind, String name) {
 
     /** The reason and its remedy, as two sentences. */
     String explanation() {
-        return Texts.of("{0} {1}", Texts.of(kind.why, name), kind.remedy.text());
+        return Texts.of("{0} {1}", Texts.of(kind.explanationTemplate, name), kind.remedy.text());
     }
 
     /** Each reason that could be about this name. */

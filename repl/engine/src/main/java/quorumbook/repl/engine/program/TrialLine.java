@@ -24,24 +24,24 @@ public record TrialLine(
         boolean changesProgram,
         boolean isAboveTask,
         SkipReason reason) {
-    private static final int MAX_NAMED = 3;
+    private static final int MAX_NOTES = 3;
 
     public TrialLine {
         variables = variables.stream().sorted().toList();
     }
 
     /** A warning that marks this line of the program's text. */
-    public CompileProblem markIn(String text) {
+    public CompileProblem warningIn(String text) {
         if (isPlainVariable()) {
-            return markOfVariables(text, line, variables);
+            return notAFieldWarning(text, line, variables);
         }
-        CompileProblem mark = CompileProblem.warningAtLine(
+        CompileProblem warning = CompileProblem.warningAtLine(
                 text,
                 line - 1,
                 changesProgram
                         ? Texts.of("the check does not run this code, which changes a variable of your program")
                         : Texts.of("this code runs only at the prompt, and not in the check"));
-        return changesProgram || isAboveTask ? mark.withAdvice(reason.explanation()) : mark;
+        return changesProgram || isAboveTask ? warning.withAdvice(reason.explanation()) : warning;
     }
 
     private boolean isPlainVariable() {
@@ -52,7 +52,7 @@ public record TrialLine(
     public static List<String> notes(List<TrialLine> lines) {
         return lines.stream()
                 .filter(each -> each.isPlainVariable() && !each.isAboveTask)
-                .limit(MAX_NAMED)
+                .limit(MAX_NOTES)
                 .map(each -> note(each.line, each.variables))
                 .toList();
     }
@@ -68,10 +68,10 @@ public record TrialLine(
     }
 
     private static String note(int line, List<String> variables) {
-        return markOfVariables("", line, variables).withFile("", line).withLineAndAdvice();
+        return notAFieldWarning("", line, variables).withFile("", line).withLineAndAdvice();
     }
 
-    private static CompileProblem markOfVariables(String text, int line, List<String> variables) {
+    private static CompileProblem notAFieldWarning(String text, int line, List<String> variables) {
         String names = String.join(", ", variables);
         return CompileProblem.warningAtLine(
                         text, line - 1, Texts.of("{0} is not a field, so the check does not run this line", names))

@@ -37,19 +37,20 @@ public final class TrialLines {
 
     private final ProgramParts parts;
     private final ResolvedCode code;
-    private final List<Part> all;
-    private final List<Part> task;
+    private final List<Part> declarations;
+    private final List<Part> taskMethodParts;
     private final Set<Part> usedByTask;
     private final Set<Part> usedByMethods;
 
     private TrialLines(ProgramParts parts, ResolvedCode code) {
         this.parts = parts;
         this.code = code;
-        this.all = parts.declarations();
-        this.task = select(
+        this.declarations = parts.declarations();
+        this.taskMethodParts = select(
                 each -> !each.isHelper() && declaresAny(each, parts.draft().taskMethods()));
         // If the program has none of the task's methods, the check may call any method.
-        this.usedByTask = reachedFrom(task.isEmpty() ? select(each -> !each.isInitializer()) : task);
+        this.usedByTask =
+                reachedFrom(taskMethodParts.isEmpty() ? select(each -> !each.isInitializer()) : taskMethodParts);
         this.usedByMethods = reachedFrom(select(each -> !each.input().isVariable()));
     }
 
@@ -100,30 +101,32 @@ public final class TrialLines {
         Set<Part> inUse = new HashSet<>(usedByMethods);
         inUse.removeAll(trialLinesExcluding(members));
         inUse.addAll(members);
-        SetUp statements = new SetUp(parts, code, members, this::sharedWithBackground);
-        Map<Part, Set<String>> setUp = statements.of(inUse);
+        SetUp setUpAnalysis = new SetUp(parts, code, members, this::fieldsSharedWithBackgroundWork);
+        Map<Part, Set<String>> setUp = setUpAnalysis.setUpLinesOf(inUse);
         Set<Part> trialLines = trialLinesExcluding(reachedFrom(
                 Stream.concat(members.stream(), setUp.keySet().stream()).toList()));
-        Set<Part> needed = statements.neededByTask();
+        Set<Part> neededByTask = setUpAnalysis.neededByTask();
         return new Decision(
                 trialLines,
                 Set.copyOf(select(
                         each -> each.input().isVariable() && !mustSucceed.contains(each) && !mayBeAConstant(each))),
                 setUp,
-                statements.leftOut(setUp, needed).stream()
+                setUpAnalysis.leftOutLines(setUp, neededByTask).stream()
                         .filter(each -> each.isStatement() || trialLines.contains(each))
                         .toList(),
-                line -> statements.whySkipped(line, needed));
+                line -> setUpAnalysis.whySkipped(line, neededByTask));
     }
 
     private Set<Part> trialLinesExcluding(Set<Part> members) {
         return Dependencies.withUsers(
-                select(each -> each.isInitializer() && !members.contains(each) && isExperiment(each)), all, this::uses);
+                select(each -> each.isInitializer() && !members.contains(each) && isExperiment(each)),
+                declarations,
+                this::uses);
     }
 
     private boolean mayBeAConstant(Part field) {
         return modifiers(field).anyMatch(Modifier.FINAL::equals)
-                && !code.whole(field).effects().contains(Effect.CALLS);
+                && !code.allFacts(field).effects().contains(Effect.CALLS);
     }
 
     private boolean servesTask(Part part) {
@@ -137,104 +140,111 @@ public final class TrialLines {
      * thread that only calls a task method is the learner's test of that method.
      */
     private boolean startsBackgroundWork(Part line) {
-        List<Facts> starting =
-                facts(line, code::immediate, each -> !each.input().isVariable() && !needsArguments(each));
-        if (!has(starting, Effect.STARTS_THREAD) || callsTask(starting)) {
+        List<Facts> startingCode = facts(
+                line, code::immediateFacts, each -> !each.input().isVariable() && !isTaskHelperWithParameters(each));
+        if (!hasEffect(startingCode, Effect.STARTS_THREAD) || callsTaskMethod(startingCode)) {
             return false;
         }
-        List<Facts> work = backgroundWork(line, has(starting, Effect.REPEATS));
-        boolean waitsForResult = has(callsTask(work) ? starting : List.of(code.immediate(line)), Effect.WAITS);
-        boolean sharesData = fieldsOfTask(work).anyMatch(this::canChange);
-        return !waitsForResult && (sharesData || (has(work, Effect.REPORTS) && !callsTask(work)));
+        List<Facts> work = backgroundWork(line, hasEffect(startingCode, Effect.REPEATS));
+        boolean waitsForResult =
+                hasEffect(callsTaskMethod(work) ? startingCode : List.of(code.immediateFacts(line)), Effect.WAITS);
+        boolean sharesData = fieldsOfTask(work).anyMatch(this::isMutable);
+        return !waitsForResult && (sharesData || (hasEffect(work, Effect.REPORTS) && !callsTaskMethod(work)));
     }
 
     private List<Facts> backgroundWork(Part line, boolean repeats) {
-        return facts(line, code::whole, each -> !task.contains(each) && (repeats || !needsArguments(each)));
+        return facts(
+                line,
+                code::allFacts,
+                each -> !taskMethodParts.contains(each) && (repeats || !isTaskHelperWithParameters(each)));
     }
 
     /** The mutable fields that the line's thread shares with the task methods. Empty if the thread only tests those methods once. */
-    private List<Part> sharedWithBackground(Part line) {
-        boolean repeats = code.whole(line).effects().contains(Effect.REPEATS);
+    private List<Part> fieldsSharedWithBackgroundWork(Part line) {
+        boolean repeats = code.allFacts(line).effects().contains(Effect.REPEATS);
         List<Facts> work = backgroundWork(line, repeats);
-        boolean triesTask = callsTask(work) && !repeats && !has(work, Effect.LOOPS);
-        return triesTask
+        boolean onlyTestsTaskMethods = callsTaskMethod(work) && !repeats && !hasEffect(work, Effect.LOOPS);
+        return onlyTestsTaskMethods
                 ? List.of()
-                : fieldsOfTask(work).filter(this::canChange).toList();
+                : fieldsOfTask(work).filter(this::isMutable).toList();
     }
 
     /** Whether the task methods use the part, and it has parameters. A line that calls it with its own arguments only tests it. */
-    private boolean needsArguments(Part part) {
+    private boolean isTaskHelperWithParameters(Part part) {
         return usedByTask.contains(part)
                 && part.input().declarations().stream()
                         .anyMatch(each -> !each.parameters().isEmpty());
     }
 
-    private boolean canChange(Part field) {
-        return code.whole(field).effects().contains(Effect.HOLDS_OBJECT)
-                || all.stream()
+    private boolean isMutable(Part field) {
+        return code.allFacts(field).effects().contains(Effect.HOLDS_OBJECT)
+                || declarations.stream()
                         .anyMatch(each -> !Collections.disjoint(
-                                code.whole(each).assigned(), field.input().names()));
+                                code.allFacts(each).assignedMembers(),
+                                field.input().names()));
     }
 
     /** Whether the line prepares a field of the task. A line that sends a request counts only if it gives a field its first value. */
     private boolean setsUpAField(Part line) {
-        List<Facts> run = codeRunBy(line);
-        if (callsTask(run) || parts.isBelowAStatement(line)) {
+        List<Facts> executedCode = codeRunBy(line);
+        if (callsTaskMethod(executedCode) || parts.isBelowAStatement(line)) {
             return false;
         }
-        return sendsRequest(line, run)
-                ? fieldsOfTask(run)
+        return sendsRequest(line, executedCode)
+                ? fieldsOfTask(executedCode)
                         .flatMap(Part::variables)
                         .filter(field -> field.getInitializer() == null)
-                        .anyMatch(field -> run.stream()
-                                .anyMatch(each ->
-                                        each.assigned().contains(field.getName().toString())))
-                : fieldsOfTask(run).findAny().isPresent();
+                        .anyMatch(field -> executedCode.stream()
+                                .anyMatch(each -> each.assignedMembers()
+                                        .contains(field.getName().toString())))
+                : fieldsOfTask(executedCode).findAny().isPresent();
     }
 
     private boolean isExperiment(Part line) {
-        List<Facts> run = codeRunBy(line);
+        List<Facts> executedCode = codeRunBy(line);
         boolean looksLikeAMember =
                 usedByMethods.contains(line) || modifiers(line).findAny().isPresent();
-        boolean calls = code.whole(line).effects().contains(Effect.CALLS);
+        boolean makesCall = code.allFacts(line).effects().contains(Effect.CALLS);
         return parts.isBelowAStatement(line)
-                || (calls && (callsTask(run) || sendsRequest(line, run) || !looksLikeAMember));
+                || (makesCall
+                        && (callsTaskMethod(executedCode) || sendsRequest(line, executedCode) || !looksLikeAMember));
     }
 
     /**
      * Whether the line sends a request or a report. A block counts only if it throws a checked exception, because a block that javac
      * accepts in a class is a valid initializer.
      */
-    private boolean sendsRequest(Part line, List<Facts> run) {
+    private boolean sendsRequest(Part line, List<Facts> executedCode) {
         return line.isBlock()
                 ? code.errors().stream().anyMatch(each -> each.part().equals(line) && each.isUncaughtException())
-                : has(run, Effect.USES_CLIENT) || has(run, Effect.REPORTS);
+                : hasEffect(executedCode, Effect.USES_CLIENT) || hasEffect(executedCode, Effect.REPORTS);
     }
 
     /** The facts of the code that the line runs, without the callbacks that it only stores. */
     private List<Facts> codeRunBy(Part line) {
-        List<Facts> immediate = facts(line, code::immediate, any -> true);
-        boolean runsCallbacks = has(immediate, Effect.RUNS_CALLBACK) || has(immediate, Effect.STARTS_THREAD);
-        return runsCallbacks ? facts(line, code::whole, any -> true) : immediate;
+        List<Facts> immediate = facts(line, code::immediateFacts, any -> true);
+        boolean runsCallbacks =
+                hasEffect(immediate, Effect.RUNS_CALLBACK) || hasEffect(immediate, Effect.STARTS_THREAD);
+        return runsCallbacks ? facts(line, code::allFacts, any -> true) : immediate;
     }
 
     /** The facts of the line, and of the selected parts that it uses directly or indirectly. */
-    private List<Facts> facts(Part line, Function<Part, Facts> view, Predicate<Part> selected) {
+    private List<Facts> facts(Part line, Function<Part, Facts> factsOf, Predicate<Part> selected) {
         return Dependencies.reachedFrom(
                         List.of(line),
                         select(selected),
-                        (user, each) -> view.apply(user).uses(each))
+                        (user, each) -> factsOf.apply(user).uses(each))
                 .stream()
-                .map(view)
+                .map(factsOf)
                 .toList();
     }
 
-    private static boolean has(List<Facts> facts, Effect effect) {
+    private static boolean hasEffect(List<Facts> facts, Effect effect) {
         return facts.stream().anyMatch(each -> each.effects().contains(effect));
     }
 
-    private boolean callsTask(List<Facts> facts) {
-        return facts.stream().anyMatch(each -> task.stream().anyMatch(each::uses));
+    private boolean callsTaskMethod(List<Facts> facts) {
+        return facts.stream().anyMatch(each -> taskMethodParts.stream().anyMatch(each::uses));
     }
 
     private Stream<Part> fieldsOfTask(List<Facts> users) {
@@ -244,15 +254,15 @@ public final class TrialLines {
     }
 
     private Set<Part> reachedFrom(List<Part> roots) {
-        return Dependencies.reachedFrom(roots, all, this::uses);
+        return Dependencies.reachedFrom(roots, declarations, this::uses);
     }
 
     private boolean uses(Part user, Part used) {
-        return code.whole(user).uses(used);
+        return code.allFacts(user).uses(used);
     }
 
     private List<Part> select(Predicate<Part> wanted) {
-        return all.stream().filter(wanted).toList();
+        return declarations.stream().filter(wanted).toList();
     }
 
     private static boolean declaresAny(Part part, List<String> methods) {

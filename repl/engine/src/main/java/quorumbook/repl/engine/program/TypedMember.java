@@ -33,10 +33,10 @@ public final class TypedMember {
         if (!causes.stream().allMatch(TypedMember::mayBeDeclaredLater)) {
             return new Evaluation(List.of(new Result.Rejected(member.text(), causes, Optional.empty())));
         }
-        List<String> missing =
-                causes.stream().map(TypedMember::missing).distinct().toList();
-        List<Result> results = new ArrayList<>(List.of(declared(member, change, missing)));
-        Advice.aboutMissing(missing).map(Result.Note::new).ifPresent(results::add);
+        List<String> missingSymbols =
+                causes.stream().map(TypedMember::missingSymbol).distinct().toList();
+        List<Result> results = new ArrayList<>(List.of(declarationResult(member, change, missingSymbols)));
+        Advice.aboutMissing(missingSymbols).map(Result.Note::new).ifPresent(results::add);
         return new Evaluation(results);
     }
 
@@ -49,7 +49,7 @@ public final class TypedMember {
         return error.code().equals("doesnt.exist") || ((isUnknown || fitsNoOverload) && !name.matches("(?s).*[.:].*"));
     }
 
-    private static String missing(CompileProblem error) {
+    private static String missingSymbol(CompileProblem error) {
         return SYMBOL.matcher(error.message())
                 .results()
                 .map(symbol -> symbol.group(1).strip())
@@ -59,12 +59,12 @@ public final class TypedMember {
                 .orElse(error.marked());
     }
 
-    public static Result declared(ParsedInput member, String change, List<String> missing) {
+    public static Result declarationResult(ParsedInput member, String change, List<String> missingSymbols) {
         if (!member.isDeclaration()) {
             return new Result.Done(member.text());
         }
         String names = member.declarations().stream().map(Declaration::label).collect(Collectors.joining(", "));
-        return new Result.Declared(member.text(), Texts.of(kind(member)), names, change, missing);
+        return new Result.Declared(member.text(), Texts.of(kind(member)), names, change, missingSymbols);
     }
 
     private static String kind(ParsedInput member) {

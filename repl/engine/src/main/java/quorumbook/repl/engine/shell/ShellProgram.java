@@ -112,7 +112,7 @@ final class ShellProgram {
                 Optional.of(parts).filter(ProgramJavac::hasMembers).map(this::javac);
         latest = javac.map(ProgramJavac::compile).orElse(ProgramJavac.Outcome.NO_CLASS);
         fieldNames = javac.map(ProgramJavac::fields).orElse(List.of());
-        trialLines = javac.map(ProgramJavac::trialLines).orElseGet(parts::describe);
+        trialLines = javac.map(ProgramJavac::trialLines).orElseGet(parts::describeTrialLines);
         setUpLines = javac.map(ProgramJavac::setUpLines).orElse(List.of());
         latest.compiled().ifPresent(this::install);
         Stream<ParsedInput> own = parts.ownDeclarations().stream()
@@ -156,7 +156,7 @@ final class ShellProgram {
         compiled.rejections().forEach((part, rejection) -> log.add(part.text(), rejection));
         pending.addAll(compiled.members());
         pending.addAll(compiled.rejections().keySet());
-        pending.addAll(compiled.skipped());
+        pending.addAll(compiled.skippedParts());
     }
 
     private Stream<Part> currentMembers() {
@@ -219,7 +219,7 @@ final class ShellProgram {
             }
             // An earlier version may have been evaluated as a snippet since the class was loaded.
             members.add(List.of(part), compiled);
-            return TypedMember.declared(part.input(), "created", List.of());
+            return TypedMember.declarationResult(part.input(), "created", List.of());
         });
     }
 

@@ -47,7 +47,8 @@ public record RunEvidence(
     /** Whether the grader skipped code in the submission that changes a variable of the program. */
     boolean hasLeftOutCode(String submission, Lab lab) {
         return lab.programs() > 0
-                && !LeftOutCode.changes(submission, trialLines, List.of()).isEmpty();
+                && !LeftOutCode.notesOnSkippedChanges(submission, trialLines, List.of())
+                        .isEmpty();
     }
 
     RunEvidence with(StageTimes all) {

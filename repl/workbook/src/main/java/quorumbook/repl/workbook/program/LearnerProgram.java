@@ -304,7 +304,7 @@ public final class LearnerProgram {
         marks.addAll(compiler().snippetWarnings(file.name(), text, usable));
         for (TrialLine each : compiler().trialLines(text, usable)) {
             if (marks.stream().noneMatch(mark -> mark.line() == each.line())) {
-                marks.add(each.markIn(text));
+                marks.add(each.warningIn(text));
             }
         }
         return marks;

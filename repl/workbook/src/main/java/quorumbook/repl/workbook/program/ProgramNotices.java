@@ -80,11 +80,11 @@ public final class ProgramNotices {
     private List<String> newLeftOutCode(ProgramSource saved) {
         List<TrialLine> inFile = program.layout(saved).trialLines().stream()
                 .filter(each -> each.changesProgram()
-                        && warnedLines.add(each.markIn(saved.text()).lineText()))
+                        && warnedLines.add(each.warningIn(saved.text()).lineText()))
                 .toList();
         List<String> typed =
                 script.leftOut(saved).stream().filter(warnedLines::add).toList();
-        return LeftOutCode.changes(saved.text(), inFile, typed);
+        return LeftOutCode.notesOnSkippedChanges(saved.text(), inFile, typed);
     }
 
     private Page newCompilerWarnings(ProgramSource saved) {

@@ -77,7 +77,7 @@ public record ProgramSubmission(
      * because the calls around it become comments too.
      */
     private static String asLeftOut(String statement) {
-        return LeftOutCode.MARK + statement.replace("\n", "\n// ");
+        return LeftOutCode.COMMENT_PREFIX + statement.replace("\n", "\n// ");
     }
 
     /** The text to hand in for an input of the file. A statement or command that has run is commented out, as the typed inputs have it. */

@@ -65,7 +65,7 @@ class ScriptsAsInJShellIT extends AtThePrompt {
         try (ProgramSession grader = new ProgramSession()) {
             grader.load(handIn, List.of("put", "read"));
             assertThat(grader.resultOf(RandomScript.CALL)).as(evidence).isEqualTo(expected);
-            assertThat(LeftOutCode.changes(handIn, grader.trialLines(), List.of()))
+            assertThat(LeftOutCode.notesOnSkippedChanges(handIn, grader.trialLines(), List.of()))
                     .as(evidence)
                     .filteredOn(note -> note.startsWith("Line "))
                     .map(note -> note.split(": ", 2)[1])
