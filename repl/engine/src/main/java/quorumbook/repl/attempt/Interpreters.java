@@ -288,7 +288,7 @@ public final class Interpreters implements AutoCloseable {
         evaluation.results().forEach(result -> show(page, result));
         evaluation.results().stream()
                 .filter(Result.Thrown.class::isInstance)
-                .forEach(thrown -> output.collectError("\n" + String.join("\n", thrown.shown())));
+                .forEach(thrown -> output.collectError("\n" + String.join("\n", thrown.outputLines())));
         sandbox.ifPresent(each -> each.noteReachedLimits(evaluation));
         screen.show(page.build());
     }
@@ -312,11 +312,11 @@ public final class Interpreters implements AutoCloseable {
         if (result instanceof Result.Rejected rejected) {
             page.page(CompileErrors.ofSnippet(rejected, files()));
         } else if (result instanceof Result.Ended) {
-            result.shown().forEach(sentence -> page.indented(3, Span.bad(sentence)));
+            result.outputLines().forEach(sentence -> page.indented(3, Span.bad(sentence)));
         } else if (result instanceof Result.Note) {
-            result.shown().forEach(sentence -> page.indented(3, Span.warning(sentence)));
-        } else if (!result.shown().isEmpty()) {
-            page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, Texts.join("\n", result.shown()));
+            result.outputLines().forEach(sentence -> page.indented(3, Span.warning(sentence)));
+        } else if (!result.outputLines().isEmpty()) {
+            page.verbatim(result.succeeded() ? Tone.PLAIN : Tone.BAD, Texts.join("\n", result.outputLines()));
         }
     }
 

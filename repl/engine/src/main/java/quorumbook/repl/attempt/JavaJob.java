@@ -75,12 +75,12 @@ final class JavaJob implements JobProcess {
                 .filter(each -> !each.succeeded() || each instanceof Result.Note)
                 .filter(each -> !(each instanceof Result.Ended ended
                         && List.of(Result.Cause.INTERRUPTED, Result.Cause.EXIT).contains(ended.cause())))
-                .flatMap(each -> each.shown().stream())
+                .flatMap(each -> each.outputLines().stream())
                 .forEach(line -> output.failure(Texts.of("{0}\n", line)));
         // Send the value as an event, so that it is shown even if the job has reached its output limit.
         evaluation.results().stream()
                 .filter(each -> showsValue && each instanceof Result.Value)
-                .flatMap(each -> each.shown().stream())
+                .flatMap(each -> each.outputLines().stream())
                 .forEach(line -> output.event(line.replaceFirst("^\\$\\d+ ", "")));
         return evaluation.succeeded();
     }

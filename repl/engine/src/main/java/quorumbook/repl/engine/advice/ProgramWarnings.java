@@ -81,7 +81,7 @@ public final class ProgramWarnings {
     public static List<String> notes(String submission, Lab lab) {
         return of(firstFile(submission), lab).stream()
                 .limit(MAX_NOTES)
-                .map(each -> Texts.of("Warning. {0}", each.withLineAndAdvice()))
+                .map(each -> Texts.of("Warning. {0}", each.summaryWithLineAndAdvice()))
                 .toList();
     }
 

@@ -219,7 +219,7 @@ public final class ProgramJavac {
                 .filter(PartError::isEarlyReferenceInALambda)
                 .forEach(error -> members.stream()
                         .filter(each -> each.input().isVariable()
-                                && each.input().names().contains(error.problem().marked()))
+                                && each.input().names().contains(error.problem().markedText()))
                         .forEach(field -> earlyReferences.put(
                                 new ClassSource.Origin(
                                         error.part(), error.problem().from()),
@@ -237,7 +237,7 @@ public final class ProgramJavac {
         }
         boolean usesTypeWithoutName = !Collections.disjoint(error.part().input().uses(), types.approximatedFields())
                 || !Collections.disjoint(error.part().input().names(), types.approximatedFields());
-        boolean usesVariableOfThePrompt = !error.problem().marked().contains(".")
+        boolean usesVariableOfThePrompt = !error.problem().markedText().contains(".")
                 && error.problem()
                         .unresolvedName()
                         .filter(parts::mayBeDeclaredOutside)

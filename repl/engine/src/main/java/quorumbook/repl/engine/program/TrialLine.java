@@ -68,7 +68,7 @@ public record TrialLine(
     }
 
     private static String note(int line, List<String> variables) {
-        return notAFieldWarning("", line, variables).withFile("", line).withLineAndAdvice();
+        return notAFieldWarning("", line, variables).withFile("", line).summaryWithLineAndAdvice();
     }
 
     private static CompileProblem notAFieldWarning(String text, int line, List<String> variables) {

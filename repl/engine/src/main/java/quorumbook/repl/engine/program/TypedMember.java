@@ -42,7 +42,7 @@ public final class TypedMember {
 
     /** Whether a later declaration could correct the error. An unknown name after a dot belongs to another class, so it stays wrong. */
     private static boolean mayBeDeclaredLater(CompileProblem error) {
-        String name = error.marked().replaceFirst("^this(?:\\.|::)", "");
+        String name = error.markedText().replaceFirst("^this(?:\\.|::)", "");
         boolean isUnknown =
                 error.unresolvedName().isPresent() || error.message().contains("cannot find symbol");
         boolean fitsNoOverload = error.code().startsWith("cant.apply.symbol") && !name.startsWith("new ");
@@ -56,7 +56,7 @@ public final class TypedMember {
                 .findFirst()
                 .or(() -> error.unresolvedName().map(name -> "class " + name))
                 .or(() -> Advice.wantedOverload(error.message()))
-                .orElse(error.marked());
+                .orElse(error.markedText());
     }
 
     public static Result declarationResult(ParsedInput member, String change, List<String> missingSymbols) {

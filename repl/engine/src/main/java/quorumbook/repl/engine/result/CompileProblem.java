@@ -104,7 +104,7 @@ public record CompileProblem(
     }
 
     /** The marked text. If it spans several lines, only the part in the first line. */
-    public String marked() {
+    public String markedText() {
         int start = Math.min(lineText.length(), column - 1);
         return lineText.substring(start, Math.min(lineText.length(), start + to - from));
     }
@@ -126,7 +126,7 @@ public record CompileProblem(
     }
 
     /** The line number, the summary and the advice, without the line's text, for a reader who can see the source. */
-    public String withLineAndAdvice() {
+    public String summaryWithLineAndAdvice() {
         return advice.isEmpty()
                 ? Texts.of("Line {0}: {1}", line, summary())
                 : Texts.of("Line {0}: {1}. {2}", line, summary(), advice);

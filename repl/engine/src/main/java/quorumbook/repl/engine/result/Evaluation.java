@@ -29,7 +29,7 @@ public record Evaluation(List<Result> results) {
     }
 
     /** The lines that {@code jshell} would print. */
-    public List<String> shown() {
-        return results.stream().flatMap(result -> result.shown().stream()).toList();
+    public List<String> outputLines() {
+        return results.stream().flatMap(result -> result.outputLines().stream()).toList();
     }
 }

@@ -15,7 +15,7 @@ public sealed interface Result {
     }
 
     /** The lines that {@code jshell} would print for this result. */
-    List<String> shown();
+    List<String> outputLines();
 
     /**
      * The value of a variable that was declared or assigned, or of an expression, which is then named like {@code $1}.
@@ -23,7 +23,7 @@ public sealed interface Result {
     record Value(String source, String name, String type, String value) implements Result {
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             return List.of(name + " ==> " + value);
         }
     }
@@ -42,30 +42,32 @@ public sealed interface Result {
         }
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             String template = switch (change) {
                 case "created" -> "|  created {0} {1}";
                 case "modified" -> "|  modified {0} {1}";
                 default -> "|  replaced {0} {1}";
             };
-            String what = Texts.of(template, Texts.of(kind), name);
+            String description = Texts.of(template, Texts.of(kind), name);
             return List.of(
-                    missing.isEmpty() ? what : Texts.of(incompleteTemplate(), what, Texts.join(", and ", missing)));
+                    missing.isEmpty()
+                            ? description
+                            : Texts.of(incompleteTemplate(), description, Texts.join(", and ", missing)));
         }
 
         private String incompleteTemplate() {
-            boolean one = missing.size() == 1;
+            boolean isSingular = missing.size() == 1;
             return switch (kind) {
                 case "method" ->
-                    one
+                    isSingular
                             ? "{0}, however, it cannot be invoked until {1} is declared"
                             : "{0}, however, it cannot be invoked until {1} are declared";
                 case "variable" ->
-                    one
+                    isSingular
                             ? "{0}, however, it cannot be referenced until {1} is declared"
                             : "{0}, however, it cannot be referenced until {1} are declared";
                 default ->
-                    one
+                    isSingular
                             ? "{0}, however, it cannot be instantiated or its methods invoked until {1} is declared"
                             : "{0}, however, it cannot be instantiated or its methods invoked until {1} are declared";
             };
@@ -76,7 +78,7 @@ public sealed interface Result {
     record Done(String source) implements Result {
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             return List.of();
         }
     }
@@ -89,7 +91,7 @@ public sealed interface Result {
         }
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             return List.of(Texts.of("|  {0}", sentence));
         }
     }
@@ -101,7 +103,7 @@ public sealed interface Result {
     record Thrown(String source, ExceptionInfo failure) implements Failure {
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             return ResultFormat.failure(failure);
         }
     }
@@ -117,7 +119,7 @@ public sealed interface Result {
         }
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             List<String> lines = ResultFormat.problems(problems);
             lostVariableNote().ifPresent(lines::add);
             return lines;
@@ -137,7 +139,7 @@ public sealed interface Result {
     record Ended(String source, Cause cause, String sentence, boolean restarted) implements Failure {
 
         @Override
-        public List<String> shown() {
+        public List<String> outputLines() {
             return List.of(Texts.of("|  {0}", sentence));
         }
     }

@@ -14,16 +14,16 @@ final class ResultFormat {
     static List<String> failure(ExceptionInfo failure) {
         List<String> lines = new ArrayList<>();
         lines.add(Texts.of("|  Exception {0}", failure.headline()));
-        stack(lines, failure);
+        addStackTrace(lines, failure);
         for (ExceptionInfo cause = failure; cause.cause().isPresent(); ) {
             cause = cause.cause().get();
             lines.add(Texts.of("|  Caused by: {0}", cause.headline()));
-            stack(lines, cause);
+            addStackTrace(lines, cause);
         }
         return lines;
     }
 
-    private static void stack(List<String> lines, ExceptionInfo failure) {
+    private static void addStackTrace(List<String> lines, ExceptionInfo failure) {
         failure.stack().stream().limit(MAX_FRAMES).forEach(frame -> lines.add("|        " + frame));
         if (failure.stack().size() > MAX_FRAMES) {
             lines.add("|        ... " + (failure.stack().size() - MAX_FRAMES) + " more");

@@ -156,7 +156,7 @@ final class Preloader {
             shell.preload(source).ifPresent(result -> {
                 if (current.get().flatMap(RunningEvaluation::stopRequest).isEmpty()
                         && current.get().filter(RunningEvaluation::wasAborted).isEmpty()) {
-                    throw new IllegalStateException(source + " was not taken: " + result.shown());
+                    throw new IllegalStateException(source + " was not taken: " + result.outputLines());
                 }
             });
         }

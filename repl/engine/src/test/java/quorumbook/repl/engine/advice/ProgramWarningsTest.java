@@ -12,7 +12,7 @@ class ProgramWarningsTest {
     /** A tilde stands for a line break. */
     private static List<String> warnings(String program) {
         return ProgramWarnings.of(program.replace('~', '\n'), List.of("run")).stream()
-                .map(CompileProblem::withLineAndAdvice)
+                .map(CompileProblem::summaryWithLineAndAdvice)
                 .toList();
     }
 

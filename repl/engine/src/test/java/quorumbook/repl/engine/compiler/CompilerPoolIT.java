@@ -95,9 +95,9 @@ final class CompilerPoolIT {
                     "throw new IllegalStateException(\"why\", new RuntimeException(\"that\"));",
                     "for (int i = 0; i < 3; i++) { five += i; }",
                     "five")) {
-                assertThat(there.evaluate(source).shown())
+                assertThat(there.evaluate(source).outputLines())
                         .as(source)
-                        .isEqualTo(here.evaluate(source).shown());
+                        .isEqualTo(here.evaluate(source).outputLines());
             }
             assertThat(there.completeness("if (five > 3) {")).isEqualTo(Completeness.INCOMPLETE);
             assertThat(there.completeness("")).isEqualTo(Completeness.EMPTY);
@@ -121,13 +121,13 @@ final class CompilerPoolIT {
                     .isInstanceOfSatisfying(
                             Result.Ended.class,
                             ended -> assertThat(ended.cause()).isEqualTo(Result.Cause.COMPILATION));
-            assertThat(bomb.shown().toString()).contains("limit: compilation");
+            assertThat(bomb.outputLines().toString()).contains("limit: compilation");
             assertThat(java.evaluate("1 + 1").succeeded()).isFalse();
             assertThat(java.completeness("1 +")).isNotEqualTo(Completeness.INCOMPLETE);
         }
         assertThat(NOTED).contains(ResourceLimit.COMPILATION);
         try (LearnerJava next = java()) {
-            assertThat(next.evaluate("1 + 1").shown())
+            assertThat(next.evaluate("1 + 1").outputLines())
                     .singleElement()
                     .asString()
                     .endsWith("==> 2");
@@ -155,7 +155,7 @@ final class CompilerPoolIT {
     void takeNoSourceWithoutEnd() {
         try (LearnerJava java = java()) {
             assertThat(java.evaluate("String s = \"" + "x".repeat(200_000) + "\";")
-                            .shown()
+                            .outputLines()
                             .toString())
                     .contains("limit: compilation");
         }

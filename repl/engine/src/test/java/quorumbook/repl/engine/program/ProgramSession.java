@@ -46,7 +46,7 @@ public final class ProgramSession implements AutoCloseable {
 
     String type(String text) {
         return reader.inputsOfProgram(text).stream()
-                .flatMap(input -> java.evaluate(input).shown().stream())
+                .flatMap(input -> java.evaluate(input).outputLines().stream())
                 .collect(Collectors.joining("\n"));
     }
 

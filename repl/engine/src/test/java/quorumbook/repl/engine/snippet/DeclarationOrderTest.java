@@ -30,9 +30,9 @@ class DeclarationOrderTest {
     private String valueAfter(String expression, String... declarations) {
         for (String declaration : declarations) {
             Evaluation evaluation = java.evaluate(declaration);
-            assertThat(evaluation.shown()).noneMatch(line -> line.contains("Error"));
+            assertThat(evaluation.outputLines()).noneMatch(line -> line.contains("Error"));
         }
-        return String.join("\n", java.evaluate(expression).shown());
+        return String.join("\n", java.evaluate(expression).outputLines());
     }
 
     @Test
@@ -75,7 +75,7 @@ class DeclarationOrderTest {
 
     @Test
     void aRealErrorIsStillShownAtOnce() {
-        assertThat(java.evaluate("int wrong() { later(); return \"text\"; }").shown())
+        assertThat(java.evaluate("int wrong() { later(); return \"text\"; }").outputLines())
                 .anyMatch(line -> line.contains("incompatible types"));
     }
 
@@ -89,7 +89,7 @@ class DeclarationOrderTest {
     @Test
     void aMissingLibraryIsNamedOnce() {
         List<String> shown = java.evaluate("import org.junit.Test;\nimport org.junit.Before;")
-                .shown();
+                .outputLines();
 
         assertThat(shown)
                 .filteredOn(line -> line.contains("The libraries here are"))

@@ -50,7 +50,7 @@ final class LearnerJavaEndingsIT {
     }
 
     private void nothingWasLost() {
-        assertThat(java.evaluate("lost").shown()).containsExactly("lost ==> 7");
+        assertThat(java.evaluate("lost").outputLines()).containsExactly("lost ==> 7");
     }
 
     private Result.Ended ended(Evaluation evaluation) {
@@ -75,7 +75,7 @@ final class LearnerJavaEndingsIT {
 
             assertThat(Thread.interrupted()).isTrue();
             Evaluation later = withJar.evaluate("org.apache.zookeeper.data.Stat second = null;");
-            assertThat(later.succeeded()).as("%s", later.shown()).isTrue();
+            assertThat(later.succeeded()).as("%s", later.outputLines()).isTrue();
         }
     }
 
@@ -137,7 +137,7 @@ final class LearnerJavaEndingsIT {
                 .isFalse();
         heard.types("a line");
         assertThat(java.evaluate("String line = new Scanner(System.in).nextLine();")
-                        .shown())
+                        .outputLines())
                 .containsExactly("line ==> \"a line\"");
     }
 
@@ -176,8 +176,8 @@ final class LearnerJavaEndingsIT {
         Evaluation evaluation =
                 java.evaluate("List<byte[]> all = new ArrayList<>(); while (true) all.add(new byte[1 << 20]);");
         assertThat(evaluation.succeeded()).isFalse();
-        assertThat(evaluation.shown()).anyMatch(line -> line.contains("OutOfMemoryError"));
-        assertThat(java.evaluate("all = null; int room = 1;").shown()).contains("room ==> 1");
+        assertThat(evaluation.outputLines()).anyMatch(line -> line.contains("OutOfMemoryError"));
+        assertThat(java.evaluate("all = null; int room = 1;").outputLines()).contains("room ==> 1");
     }
 
     @Test
@@ -251,7 +251,7 @@ final class LearnerJavaEndingsIT {
                 startInLibrary(1);""");
         interrupted("{ startInLibrary(2); System.out.println(\"on\"); while (true); }", "on");
         assertThat(java.evaluate("threads.get(1).join(); var earlier = threads.get(0).isAlive();")
-                        .shown())
+                        .outputLines())
                 .contains("earlier ==> true");
     }
 

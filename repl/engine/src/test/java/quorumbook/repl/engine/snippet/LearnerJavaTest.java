@@ -39,7 +39,7 @@ final class LearnerJavaTest {
     }
 
     private static List<String> shown(String source) {
-        return java.evaluate(source).shown();
+        return java.evaluate(source).outputLines();
     }
 
     @Test
@@ -78,7 +78,7 @@ final class LearnerJavaTest {
         }
 
         try (LearnerJava next = LearnerJava.open(LearnerSettings.of(List.of()), HEARD)) {
-            assertThat(next.evaluate(question).shown()).anyMatch(line -> line.contains("cannot find symbol"));
+            assertThat(next.evaluate(question).outputLines()).anyMatch(line -> line.contains("cannot find symbol"));
         }
     }
 
@@ -137,7 +137,7 @@ final class LearnerJavaTest {
                 .isFalse();
 
         assertThat(java.evaluate("int all = two() + four() + box.size() + new Box().size();")
-                        .shown())
+                        .outputLines())
                 .containsExactly("all ==> 10");
         assertThat(java.snippets()).contains("int two() { return 2; }").doesNotContain("int two() { return \"3\"; }");
         assertThat(shown("int two() { return 3; }")).containsExactly("|  modified method two()");

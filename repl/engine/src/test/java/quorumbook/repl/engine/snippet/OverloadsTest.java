@@ -24,7 +24,7 @@ class OverloadsTest {
     }
 
     private String type(String source) {
-        return String.join("\n", java.evaluate(source).shown());
+        return String.join("\n", java.evaluate(source).outputLines());
     }
 
     @Test

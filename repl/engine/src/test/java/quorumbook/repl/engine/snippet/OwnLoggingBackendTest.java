@@ -36,8 +36,8 @@ class OwnLoggingBackendTest {
                     field.setAccessible(true);
                     field.get(null).getClass().getSimpleName()""");
 
-            assertThat(cast.succeeded()).as("%s", cast.shown()).isTrue();
-            assertThat(ofClient.shown()).last().asString().endsWith("\"AgentLogger\"");
+            assertThat(cast.succeeded()).as("%s", cast.outputLines()).isTrue();
+            assertThat(ofClient.outputLines()).last().asString().endsWith("\"AgentLogger\"");
         }
     }
 }

@@ -96,7 +96,7 @@ class SameAsJavacTest {
                 for (int seed : SEEDS.subList(from, Math.min(SEEDS.size(), from + 20))) {
                     int before = heard.out().length();
                     List<String> shown = reader.inputs(submission.apply(name(seed), text(seed))).stream()
-                            .flatMap(input -> java.evaluate(input).shown().stream())
+                            .flatMap(input -> java.evaluate(input).outputLines().stream())
                             .toList();
                     String context = "seed %d:%n%s%n%s".formatted(seed, text(seed), String.join("\n", shown));
                     all.assertThat(heard.out().substring(before))

@@ -35,8 +35,8 @@ final class LearnerJavaOnServersIT {
 
     private String shown(String source) {
         Evaluation evaluation = java.evaluate(source);
-        assertThat(evaluation.succeeded()).as(source + evaluation.shown()).isTrue();
-        return String.join("\n", evaluation.shown());
+        assertThat(evaluation.succeeded()).as(source + evaluation.outputLines()).isTrue();
+        return String.join("\n", evaluation.outputLines());
     }
 
     @Test

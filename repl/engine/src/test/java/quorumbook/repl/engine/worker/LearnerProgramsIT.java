@@ -59,7 +59,7 @@ final class LearnerProgramsIT {
 
     private void define(String source) {
         Evaluation evaluation = java.evaluate(source);
-        assertThat(evaluation.succeeded()).as(source + evaluation.shown()).isTrue();
+        assertThat(evaluation.succeeded()).as(source + evaluation.outputLines()).isTrue();
     }
 
     private Program start(String call) throws Exception {
@@ -177,7 +177,7 @@ final class LearnerProgramsIT {
 
         assertThat(java.variables()).extracting(Variable::name).containsExactly("before");
         assertThat(java.snippets()).hasSize(2);
-        assertThat(java.evaluate("twice(4)").shown()).containsExactly("$3 ==> 8");
+        assertThat(java.evaluate("twice(4)").outputLines()).containsExactly("$3 ==> 8");
     }
 
     @Test
@@ -347,7 +347,7 @@ final class LearnerProgramsIT {
             assertThat(end(program)).isEqualTo(new End.JvmGone("ended by System.exit(3)"));
             assertThat(program.printed()).isEqualTo("bye\n");
         }
-        assertThat(java.evaluate("survivor").shown()).containsExactly("survivor ==> 7");
+        assertThat(java.evaluate("survivor").outputLines()).containsExactly("survivor ==> 7");
     }
 
     @Test

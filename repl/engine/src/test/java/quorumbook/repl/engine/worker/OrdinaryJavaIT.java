@@ -49,7 +49,7 @@ final class OrdinaryJavaIT {
     private String type(String text) {
         programs.files().add("mine.jsh", text);
         return reader.inputs(text).stream()
-                .flatMap(input -> java.evaluate(input).shown().stream())
+                .flatMap(input -> java.evaluate(input).outputLines().stream())
                 .collect(Collectors.joining("\n"));
     }
 

@@ -56,7 +56,7 @@ final class WorkerLogIT {
     private void open(String text) {
         learner.files().add("mine.jsh", text);
         Evaluation evaluation = java.evaluate(text);
-        assertThat(evaluation.succeeded()).as("%s", evaluation.shown()).isTrue();
+        assertThat(evaluation.succeeded()).as("%s", evaluation.outputLines()).isTrue();
     }
 
     private Program run(Programs where, String call) throws Exception {

@@ -112,7 +112,7 @@ final class EditCommand implements CommandHandler<Workbook> {
     /** Opens the editor at the first problem. */
     private static EditResult edit(Workbook workbook, Path file, String text, List<CompileProblem> problems) {
         List<Screen.LineNote> notes = problems.stream()
-                .map(each -> new Screen.LineNote(each.line(), each.withLineAndAdvice()))
+                .map(each -> new Screen.LineNote(each.line(), each.summaryWithLineAndAdvice()))
                 .toList();
         return workbook.screen()
                 .edit(

@@ -127,7 +127,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
             if (evaluation.hadNoEffect()) {
                 workbook.screen()
                         .show(Page.builder()
-                                .verbatim(Tone.BAD, Texts.join("\n", evaluation.shown()))
+                                .verbatim(Tone.BAD, Texts.join("\n", evaluation.outputLines()))
                                 .build());
             }
             return !evaluation.hadNoEffect();
