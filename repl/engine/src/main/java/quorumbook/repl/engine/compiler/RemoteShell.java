@@ -93,7 +93,7 @@ final class RemoteShell implements Shell {
     }
 
     @Override
-    public boolean dropOwn(String name) {
+    public boolean dropLearnerDefinitions(String name) {
         throw new UnsupportedOperationException("a submission cannot use /drop");
     }
 

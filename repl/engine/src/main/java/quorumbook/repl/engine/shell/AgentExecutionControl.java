@@ -29,10 +29,10 @@ import quorumbook.repl.engine.program.PromptFacade;
 final class AgentExecutionControl extends LocalExecutionControl {
     private final AgentLink link;
     private final RemoteLoader loader;
-    private final RetiredClasses retired = new RetiredClasses();
+    private final RetiredClasses retiredClasses = new RetiredClasses();
     private Supplier<Set<String>> currentClasses = Set::of;
     private volatile boolean keepsInvocations;
-    private volatile List<StackTraceElement> lastThrown = List.of();
+    private volatile List<StackTraceElement> lastStackTrace = List.of();
     private volatile Optional<Consumer<byte[]>> observer = Optional.empty();
 
     private AgentExecutionControl(RemoteLoader loader, AgentLink link) {
@@ -52,16 +52,16 @@ final class AgentExecutionControl extends LocalExecutionControl {
 
     /** Until {@link #endCapture}, adds commands to {@code capture} instead of sending them. To JShell they appear to succeed. */
     void capture(CapturedCommands capture) {
-        loader.capturing = Optional.of(capture);
+        loader.activeCapture = Optional.of(capture);
     }
 
     /** The stack trace of the latest exception that the learner's code threw. */
-    List<StackTraceElement> lastThrown() {
-        return lastThrown;
+    List<StackTraceElement> lastStackTrace() {
+        return lastStackTrace;
     }
 
     void endCapture() {
-        loader.capturing = Optional.empty();
+        loader.activeCapture = Optional.empty();
     }
 
     /** Passes the command of each later successful invocation to {@code next}, which replaces the previous observer. */
@@ -70,44 +70,46 @@ final class AgentExecutionControl extends LocalExecutionControl {
     }
 
     /**
-     * Retires all classes except {@code current}, and returns the names that the {@code current} classes have in the learner's JVM. A
+     * Retires all classes except {@code currentClassNames}, and returns the names that the {@code currentClassNames} classes have in the learner's JVM. A
      * retired class gets a new name there if JShell uses it again: see {@link RetiredClasses}.
      */
-    Set<String> retireAllBut(Supplier<Set<String>> current) {
-        currentClasses = current;
-        loadReused();
-        retired.retireAllBut(current.get());
-        return inJvm(current.get());
+    Set<String> retireAllBut(Supplier<Set<String>> currentClassNames) {
+        currentClasses = currentClassNames;
+        loadReusedClasses();
+        retiredClasses.retireAllBut(currentClassNames.get());
+        return namesInLearnerJvm(currentClassNames.get());
     }
 
-    Set<String> inJvm(Set<String> classes) {
-        return classes.stream().map(retired::inJvm).collect(Collectors.toSet());
+    Set<String> namesInLearnerJvm(Set<String> classes) {
+        return classes.stream().map(retiredClasses::withJvmNames).collect(Collectors.toSet());
     }
 
     /** Loads the retired classes that are in use again. The learner's snippets need them, so {@link #capture} does not apply. */
-    private void loadReused() {
-        Optional<CapturedCommands> capturing = loader.capturing;
-        loader.capturing = Optional.empty();
+    private void loadReusedClasses() {
+        Optional<CapturedCommands> activeCapture = loader.activeCapture;
+        loader.activeCapture = Optional.empty();
         try {
-            load(CommandType.LOAD, retired.takeReused(currentClasses));
+            load(CommandType.LOAD, retiredClasses.takeReused(currentClasses));
         } finally {
-            loader.capturing = capturing;
+            loader.activeCapture = activeCapture;
         }
     }
 
     @Override
     public void redefine(ClassBytecodes[] classes) throws NotImplementedException {
-        if (!Arrays.stream(classes).allMatch(retired::contains)) {
+        if (!Arrays.stream(classes).allMatch(retiredClasses::contains)) {
             throw new NotImplementedException("redefine");
         }
-        Arrays.stream(classes).forEach(retired::remember);
+        Arrays.stream(classes).forEach(retiredClasses::remember);
     }
 
     @Override
     public void load(ClassBytecodes[] classes)
             throws ClassInstallException, NotImplementedException, EngineTerminationException {
-        Arrays.stream(classes).forEach(retired::remember);
-        send(Arrays.stream(classes).filter(Predicate.not(retired::contains)).toList());
+        Arrays.stream(classes).forEach(retiredClasses::remember);
+        send(Arrays.stream(classes)
+                .filter(Predicate.not(retiredClasses::contains))
+                .toList());
     }
 
     private void send(List<ClassBytecodes> classes)
@@ -116,7 +118,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
             return;
         }
         ClassBytecodes[] linked = classes.stream()
-                .map(retired::inJvm)
+                .map(retiredClasses::withJvmNames)
                 .map(each -> new ClassBytecodes(each.name(), PromptFacade.link(each.bytecodes())))
                 .toArray(ClassBytecodes[]::new);
         try {
@@ -159,14 +161,14 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public String invoke(String className, String methodName)
             throws RunException, InternalException, EngineTerminationException {
-        loadReused();
+        loadReusedClasses();
         byte[] invocation = Payload.of(CommandType.INVOKE, out -> {
-            Wire.writeText(out, retired.inJvm(className));
+            Wire.writeText(out, retiredClasses.withJvmNames(className));
             Wire.writeText(out, methodName);
         });
-        Optional<CapturedCommands> capturing = loader.capturing;
-        if (capturing.isPresent()) {
-            capturing.get().invocations().add(invocation);
+        Optional<CapturedCommands> activeCapture = loader.activeCapture;
+        if (activeCapture.isPresent()) {
+            activeCapture.get().invocations().add(invocation);
             return "";
         }
         String value = perform(invocation);
@@ -180,10 +182,10 @@ final class AgentExecutionControl extends LocalExecutionControl {
     @Override
     public String varValue(String className, String name)
             throws RunException, InternalException, EngineTerminationException {
-        loadReused();
+        loadReusedClasses();
         try {
             return perform(Payload.of(CommandType.VALUE, out -> {
-                Wire.writeText(out, retired.inJvm(className));
+                Wire.writeText(out, retiredClasses.withJvmNames(className));
                 Wire.writeText(out, name);
             }));
         } catch (UserException e) {
@@ -211,7 +213,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
         try (DataInputStream in = Payload.open(link.perform(command))) {
             return read(in);
         } catch (RunException e) {
-            lastThrown = List.of(e.getStackTrace());
+            lastStackTrace = List.of(e.getStackTrace());
             throw e;
         } catch (IOException e) {
             throw new InternalException(e.toString());
@@ -226,7 +228,8 @@ final class AgentExecutionControl extends LocalExecutionControl {
             }
             case THROWN -> throw exception(RemoteThrowable.read(in));
             case UNRESOLVED ->
-                throw new ResolutionException(in.readInt(), RetiredClasses.inJShell(RemoteThrowable.readStack(in)));
+                throw new ResolutionException(
+                        in.readInt(), RetiredClasses.withJShellNames(RemoteThrowable.readStack(in)));
             case STOPPED -> throw new StoppedException();
             default -> throw new InternalException(answer + ": " + Wire.readText(in));
         }
@@ -234,7 +237,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
 
     private static UserException exception(RemoteThrowable thrown) {
         UserException exception = new UserException(
-                thrown.message().orElse(null), thrown.className(), RetiredClasses.inJShell(thrown.stack()));
+                thrown.message().orElse(null), thrown.className(), RetiredClasses.withJShellNames(thrown.stack()));
         thrown.cause().ifPresent(cause -> exception.initCause(exception(cause)));
         return exception;
     }
@@ -242,7 +245,7 @@ final class AgentExecutionControl extends LocalExecutionControl {
     /** Sends classes to the agent instead of defining them here. */
     private static final class RemoteLoader implements LoaderDelegate {
         private final AgentLink link;
-        private volatile Optional<CapturedCommands> capturing = Optional.empty();
+        private volatile Optional<CapturedCommands> activeCapture = Optional.empty();
         private volatile CommandType loadCommand = CommandType.LOAD;
 
         RemoteLoader(AgentLink link) {
@@ -252,8 +255,8 @@ final class AgentExecutionControl extends LocalExecutionControl {
         @Override
         public void load(ClassBytecodes[] classes) throws ClassInstallException {
             byte[] load = command(classes);
-            if (capturing.isPresent()) {
-                capturing.get().loads().add(load);
+            if (activeCapture.isPresent()) {
+                activeCapture.get().loads().add(load);
                 return;
             }
             send(load, classes.length);

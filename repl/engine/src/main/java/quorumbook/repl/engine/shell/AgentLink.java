@@ -9,7 +9,7 @@ public interface AgentLink {
     byte[] perform(byte[] command);
 
     /** Defines classes, and returns the reply. */
-    byte[] load(byte[] load);
+    byte[] load(byte[] loadCommand);
 
     /** Registers an invocation to be repeated after each restart of the agent JVM, once the classes are defined. */
     void repeatAfterRestart(byte[] invocation);

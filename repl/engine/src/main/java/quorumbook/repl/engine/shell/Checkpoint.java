@@ -8,7 +8,7 @@ import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 
 /** The declarations that a shell had at one point in time. Restoring them is much faster than declaring them again in a new shell. */
-record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting) {
+record Checkpoint(List<Snippet> activeSnippets, List<String> sources, boolean hadWaitingDeclarations) {
     static Checkpoint of(LearnerCode code) {
         return new Checkpoint(
                 code.shell()
@@ -25,12 +25,13 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
      */
     boolean restore(LearnerCode code) {
         // JShell may compile overloads into one class, in which a dropped overload would stay visible.
-        if (hadWaiting || !Collections.disjoint(methodNames(active), methodNames(addedLastFirst(code)))) {
+        if (hadWaitingDeclarations
+                || !Collections.disjoint(methodNames(activeSnippets), methodNames(addedSnippetsNewestFirst(code)))) {
             return false;
         }
         code.waiting().clear();
         code.program().clear();
-        addedLastFirst(code).forEach(code.shell()::drop);
+        addedSnippetsNewestFirst(code).forEach(code.shell()::drop);
         for (String input : code.sources().inputs()) {
             if (!sources.contains(input)) {
                 code.sources().names(input).forEach(code.sources()::remove);
@@ -40,9 +41,9 @@ record Checkpoint(List<Snippet> active, List<String> sources, boolean hadWaiting
         return equals(of(code));
     }
 
-    private List<Snippet> addedLastFirst(LearnerCode code) {
-        List<Snippet> added = new ArrayList<>(of(code).active());
-        added.removeAll(active);
+    private List<Snippet> addedSnippetsNewestFirst(LearnerCode code) {
+        List<Snippet> added = new ArrayList<>(of(code).activeSnippets());
+        added.removeAll(activeSnippets);
         Collections.reverse(added);
         // JShell can crash when it recompiles a method whose parameter's type is gone.
         added.sort(Comparator.comparing(each -> !(each instanceof MethodSnippet)));

@@ -126,13 +126,13 @@ final class DryShell implements AutoCloseable {
     void load(List<String> inputs) {
         program = Optional.empty();
         preliminarySteps = 0;
-        int same = 0;
-        while (same < Math.min(steps.size(), inputs.size())
-                && steps.get(same).input().equals(inputs.get(same))) {
-            same++;
+        int unchangedCount = 0;
+        while (unchangedCount < Math.min(steps.size(), inputs.size())
+                && steps.get(unchangedCount).input().equals(inputs.get(unchangedCount))) {
+            unchangedCount++;
         }
-        if (same < steps.size()) {
-            keepAtMost(same);
+        if (unchangedCount < steps.size()) {
+            keepAtMostSteps(unchangedCount);
         }
         inputs.subList(steps.size(), inputs.size()).forEach(this::addStep);
     }
@@ -148,13 +148,13 @@ final class DryShell implements AutoCloseable {
                         .toList()));
     }
 
-    private void keepAtMost(int count) {
-        int kept = shell.learnerCode().shell().snippets().count() > MAX_SNIPPETS ? -1 : count;
-        while (kept >= 0 && !steps.get(kept).before().restore(shell.learnerCode())) {
-            kept--;
+    private void keepAtMostSteps(int count) {
+        int keptCount = shell.learnerCode().shell().snippets().count() > MAX_SNIPPETS ? -1 : count;
+        while (keptCount >= 0 && !steps.get(keptCount).before().restore(shell.learnerCode())) {
+            keptCount--;
         }
-        steps.subList(Math.max(0, kept), steps.size()).clear();
-        if (kept < 0) {
+        steps.subList(Math.max(0, keptCount), steps.size()).clear();
+        if (keptCount < 0) {
             LocalShell old = shell;
             shell = shellFactory.get();
             old.close();
@@ -196,7 +196,7 @@ final class DryShell implements AutoCloseable {
                 errors.addAll(locate(rejected, index));
             }
         }
-        shell.learnerCode().unresolved().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
+        shell.learnerCode().unresolvedErrors().forEach(each -> errors.addAll(locate(each, steps.size() - 1)));
         return errors;
     }
 
@@ -229,7 +229,7 @@ final class DryShell implements AutoCloseable {
      */
     private List<InputError> locate(Result.Rejected rejected, int step) {
         // JShell adds a missing semicolon.
-        String snippet = LearnerCode.written(rejected.source()).replaceFirst(";\\z", "");
+        String snippet = LearnerCode.originalSource(rejected.source()).replaceFirst(";\\z", "");
         int index = IntStream.rangeClosed(preliminarySteps, step)
                 .filter(each -> steps.get(each).input().contains(snippet))
                 .max()

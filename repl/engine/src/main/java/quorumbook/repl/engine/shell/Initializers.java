@@ -28,7 +28,7 @@ import quorumbook.repl.input.JavaWords;
 final class Initializers {
     private static final Pattern USES_A_CLIENT = Pattern.compile("\\b(zk|admin|producer|consumer|report)\\s*[.(]");
 
-    private final List<SavedInvocation> saved = new ArrayList<>();
+    private final List<SavedInvocation> savedInvocations = new ArrayList<>();
 
     /** The program's set-up statements (those that every worker runs) that have not been evaluated yet. */
     private final List<String> expectedSetUp = new ArrayList<>();
@@ -41,26 +41,26 @@ final class Initializers {
 
     /** Registers the set-up statements of a new version of the program, and forgets those of the earlier version. */
     void expectSetUp(List<String> statements) {
-        saved.removeIf(SavedInvocation::isSetUp);
+        savedInvocations.removeIf(SavedInvocation::isSetUp);
         expectedSetUp.clear();
         expectedSetUp.addAll(statements);
     }
 
     /** Saves the invocations of an evaluation's variables and set-up statements. The two lists must be in the same order. */
-    void save(List<SnippetEvent> events, List<byte[]> invoked) {
-        List<SnippetEvent> own =
+    void save(List<SnippetEvent> events, List<byte[]> invocations) {
+        List<SnippetEvent> directEvents =
                 events.stream().filter(each -> each.causeSnippet() == null).toList();
-        if (own.size() != invoked.size()) {
+        if (directEvents.size() != invocations.size()) {
             return;
         }
-        for (int i = 0; i < own.size(); i++) {
-            SnippetEvent event = own.get(i);
-            SavedInvocation next = new SavedInvocation(event.snippet(), invoked.get(i));
-            String source = LearnerCode.written(event.snippet().source());
+        for (int i = 0; i < directEvents.size(); i++) {
+            SnippetEvent event = directEvents.get(i);
+            SavedInvocation next = new SavedInvocation(event.snippet(), invocations.get(i));
+            String source = LearnerCode.originalSource(event.snippet().source());
             if (event.status() == Status.VALID
                     && event.exception() == null
                     && (!next.isSetUp() || expectedSetUp.remove(source))) {
-                saved.add(next);
+                savedInvocations.add(next);
             }
         }
     }
@@ -93,7 +93,7 @@ final class Initializers {
      *     calls
      */
     List<byte[]> commandsFor(Predicate<VarSnippet> selected, Function<String, Optional<CapturedCommands>> recompile) {
-        return saved.stream()
+        return savedInvocations.stream()
                 .filter(each -> each.isSetUp() || selected.test((VarSnippet) each.snippet()))
                 .flatMap(each -> CallbackVariable.of(each.snippet().source())
                         .map(CallbackVariable::assignment)

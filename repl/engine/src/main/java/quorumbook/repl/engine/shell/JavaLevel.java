@@ -49,14 +49,15 @@ public final class JavaLevel {
             List<Refusal> found = new ArrayList<>();
             // This JDK cannot compile features that are newer than itself, so such lines are recognized by their error
             // messages.
-            for (CompileProblem error : firstOfEachLine(program, shell.errors()).values()) {
+            for (CompileProblem error :
+                    firstErrorOfEachLine(program, shell.errors()).values()) {
                 NewerJava.versionNeeded(error.message(), error.lineText())
                         .filter(needs -> needs > level)
                         .ifPresent(needs -> found.add(refusal(error, needs)));
             }
             if (level < Runtime.version().feature()) {
                 IntFunction<List<DryShell.InputError>> errors = shell.errorsByRelease();
-                found.addAll(refusals(level, release -> firstOfEachLine(program, errors.apply(release))));
+                found.addAll(refusals(level, release -> firstErrorOfEachLine(program, errors.apply(release))));
             }
             found.sort(Comparator.comparingInt(Refusal::line));
             return found;
@@ -68,7 +69,8 @@ public final class JavaLevel {
         }
     }
 
-    private static Map<Integer, CompileProblem> firstOfEachLine(ProgramText program, List<DryShell.InputError> errors) {
+    private static Map<Integer, CompileProblem> firstErrorOfEachLine(
+            ProgramText program, List<DryShell.InputError> errors) {
         return errors.stream()
                 .map(each -> program.locate(program.inputs().get(each.input()), each.problem()))
                 .collect(Collectors.toMap(CompileProblem::line, each -> each, (first, later) -> first, TreeMap::new));

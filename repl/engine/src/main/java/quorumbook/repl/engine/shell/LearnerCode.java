@@ -29,10 +29,10 @@ record LearnerCode(
 
     /** The learner's active snippets, and the {@link WaitingDeclarations}. */
     Stream<Snippet> snippets() {
-        return Stream.concat(active(), waiting.snippets());
+        return Stream.concat(activeSnippets(), waiting.snippets());
     }
 
-    private Stream<Snippet> active() {
+    private Stream<Snippet> activeSnippets() {
         return shell.snippets()
                 .filter(each ->
                         !LocalShell.isPreloaded(each) && shell.status(each).isActive());
@@ -42,7 +42,7 @@ record LearnerCode(
         return Stream.of(
                         sources.inputs().stream(),
                         members().map(ParsedInput::text),
-                        snippets().map(each -> written(each.source())))
+                        snippets().map(each -> originalSource(each.source())))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -52,22 +52,22 @@ record LearnerCode(
     }
 
     /** The compiler's errors for each declaration that still uses something undeclared. */
-    List<Result.Rejected> unresolved() {
-        List<Snippet> lacking = snippets()
+    List<Result.Rejected> unresolvedErrors() {
+        List<Snippet> invalidSnippets = snippets()
                 .filter(each -> shell.status(each) != Snippet.Status.VALID)
                 .toList();
-        return lacking.stream()
+        return invalidSnippets.stream()
                 .map(each -> new Result.Rejected(each.source(), problems(each), Optional.empty()))
                 .toList();
     }
 
     private List<CompileProblem> problems(Snippet snippet) {
         ResultMapper results = new ResultMapper(shell, new UnresolvedReferences(shell));
-        String source = SnippetEdits.written(snippet.source());
+        String source = SnippetEdits.originalSource(snippet.source());
         List<CompileProblem> problems = new ArrayList<>(results.problems(snippet, source, 0));
         shell.diagnostics(snippet)
-                .filter(error -> waiting.isFollowUp(snippet, error))
-                .map(error -> SnippetEdits.writtenOffset(snippet.source(), (int) error.getStartPosition()))
+                .filter(error -> waiting.isFollowUpError(snippet, error))
+                .map(error -> SnippetEdits.originalOffset(snippet.source(), (int) error.getStartPosition()))
                 .forEach(offset -> problems.removeIf(each -> each.from() == offset));
         if (snippet instanceof DeclarationSnippet declaration
                 && shell.unresolvedDependencies(declaration).findAny().isPresent()) {
@@ -83,11 +83,11 @@ record LearnerCode(
     }
 
     /** Records the result of one of the learner's inputs. */
-    void note(Result result) {
-        log.add(written(result.source()), result);
+    void recordResult(Result result) {
+        log.add(originalSource(result.source()), result);
     }
 
-    CallTargets targets() {
+    CallTargets callTargets() {
         return log.targets(
                 texts(),
                 members().filter(ParsedInput::isVariable).map(ParsedInput::text).toList());
@@ -120,14 +120,15 @@ record LearnerCode(
     Optional<SnippetLine> line(String className, int line) {
         return program.line(className, line)
                 .or(() -> sources.line(className, line))
-                .or(() -> find(active(), className, line)
-                        .map(found -> new SnippetLine(SnippetEdits.written(found.source()), found.index())))
+                .or(() -> find(activeSnippets(), className, line)
+                        .map(found -> new SnippetLine(SnippetEdits.originalSource(found.source()), found.index())))
                 .or(() -> lineOfCallback(className, line));
     }
 
     /** Finds a line of a {@link CallbackVariable}. Workers run its generated assignment, which has the declaration's lines. */
     private Optional<SnippetLine> lineOfCallback(String className, int line) {
-        return active().filter(VarSnippet.class::isInstance)
+        return activeSnippets()
+                .filter(VarSnippet.class::isInstance)
                 .map(Snippet::source)
                 .flatMap(source -> CallbackVariable.of(source)
                         .flatMap(callback -> find(
@@ -139,22 +140,25 @@ record LearnerCode(
                 .findFirst();
     }
 
-    private Optional<SnippetLine> find(Stream<Snippet> among, String className, int line) {
+    private Optional<SnippetLine> find(Stream<Snippet> candidates, String className, int line) {
         return SnippetLine.find(
-                among.filter(each -> shell.status(each) == Snippet.Status.VALID)
+                candidates
+                        .filter(each -> shell.status(each) == Snippet.Status.VALID)
                         .map(shell.sourceCodeAnalysis()::wrapper),
                 className,
                 line);
     }
 
-    static String written(String snippet) {
-        return SnippetEdits.written(snippet).strip();
+    static String originalSource(String snippet) {
+        return SnippetEdits.originalSource(snippet).strip();
     }
 
     /** The learner's methods that may act on the cluster. All other methods are safe to call again to initialize a variable. */
     List<String> methodsThatUseCluster() {
         Set<String> clusterMethods = Initializers.namesThatUseAClient(Stream.concat(
-                        active().filter(DeclarationSnippet.class::isInstance).map(LearnerCode::definition),
+                        activeSnippets()
+                                .filter(DeclarationSnippet.class::isInstance)
+                                .map(LearnerCode::definition),
                         members().map(LearnerCode::definition))
                 .toList());
         return Stream.concat(
@@ -196,7 +200,7 @@ record LearnerCode(
     }
 
     static Definition definition(Snippet snippet) {
-        return new Definition(written(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
+        return new Definition(originalSource(snippet.source()), List.of(((PersistentSnippet) snippet).name()));
     }
 
     /** Replaces javac's "cannot find symbol" with an explanation if the symbol is declared, but cannot be used yet. */
@@ -206,7 +210,7 @@ record LearnerCode(
         }
         List<CompileProblem> problems = rejected.problems().stream()
                 .map(problem -> problem.message().startsWith("cannot find symbol")
-                        ? unusable(problem.message())
+                        ? describeUnusable(problem.message())
                                 .map(problem.withAdvice("")::withMessage)
                                 .orElse(problem)
                         : problem)
@@ -215,18 +219,18 @@ record LearnerCode(
     }
 
     /** Describes the first declaration that the text names and that cannot be used yet. */
-    Optional<String> unusable(String text) {
+    Optional<String> describeUnusable(String text) {
         JavaWords words = new JavaWords(text);
         Stream<String> undefined = shell.types()
                 .filter(each ->
                         shell.status(each) == Snippet.Status.RECOVERABLE_NOT_DEFINED && words.contain(each.name()))
                 .map(new UnresolvedReferences(shell)::describe);
-        Stream<String> waits = waiting.all().stream()
+        Stream<String> waitingDescriptions = waiting.all().stream()
                 .filter(each -> words.contain(each.snippet().name()))
                 // Among overloads, prefer an overload that has a mistake to an overload that only waits for other
                 // waiting declarations.
-                .sorted(Comparator.comparing(waiting::needsOnlyWaitingOnes))
+                .sorted(Comparator.comparing(waiting::needsOnlyWaitingDeclarations))
                 .map(each -> UnresolvedReferences.describe(each.snippet(), each.missing()));
-        return Stream.concat(waits, undefined).findFirst();
+        return Stream.concat(waitingDescriptions, undefined).findFirst();
     }
 }

@@ -96,7 +96,7 @@ final class LocalShell implements Shell {
 
     @Override
     public Piece analyze(String source) {
-        if (program.has(source)) {
+        if (program.hasResultFor(source)) {
             // JShell's parser would cut some members apart, such as a static block.
             return new Piece(Completeness.COMPLETE, Optional.of(source), "");
         }
@@ -148,7 +148,7 @@ final class LocalShell implements Shell {
     }
 
     @Override
-    public boolean dropOwn(String name) {
+    public boolean dropLearnerDefinitions(String name) {
         boolean dropped = learnerCode.drop(name);
         notes.clear();
         return dropped;
@@ -188,22 +188,22 @@ final class LocalShell implements Shell {
     }
 
     @Override
-    public Optional<Result> evaluate(String snippetSource, String whole, int offset) {
+    public Optional<Result> evaluate(String snippetSource, String wholeInput, int offset) {
         Optional<JavaSources> sources = JavaSources.of(snippetSource);
         Optional<Result> withoutJShell = sources.isPresent()
                 ? sourceClasses.define(snippetSource.strip(), sources.get())
-                : program.take(snippetSource, whole, offset);
+                : program.takeResult(snippetSource, wholeInput, offset);
         if (sources.isPresent() || withoutJShell.isPresent()) {
-            withoutJShell.ifPresent(learnerCode::note);
+            withoutJShell.ifPresent(learnerCode::recordResult);
             return withoutJShell;
         }
         program.members().importFor(snippetSource);
-        Optional<Result> result = evaluator.evaluate(snippetSource, whole, offset);
+        Optional<Result> result = evaluator.evaluate(snippetSource, wholeInput, offset);
         if (result.filter(each -> !(each instanceof Result.Rejected)).isPresent()) {
             program.members().removeReplacedBy(snippetSource);
         }
         if (result.orElse(null) instanceof Result.Thrown) {
-            notes.addAll(program.failedInitializer(control.lastThrown()));
+            notes.addAll(program.notesOnFailedInitializer(control.lastStackTrace()));
         }
         return result;
     }
@@ -228,14 +228,14 @@ final class LocalShell implements Shell {
 
     @Override
     public CapturedCommands capture(String source) throws NotRunnableException {
-        String qualified = learnerCode.targets().qualify(source);
+        String qualified = learnerCode.callTargets().qualify(source);
         program.members().importFor(qualified);
         return captureAsWritten(qualified);
     }
 
     @Override
     public Optional<Result> compileError(String call) {
-        CallTargets targets = learnerCode.targets();
+        CallTargets targets = learnerCode.callTargets();
         return targets.compileError(call).or(() -> program.errorThatPrevents(call, targets.declarations()));
     }
 
@@ -257,7 +257,8 @@ final class LocalShell implements Shell {
                     String error =
                             CompileProblem.firstErrorOnOneLine(new ResultMapper(shell, new UnresolvedReferences(shell))
                                     .problems(event.snippet(), source, 0));
-                    throw new NotRunnableException(learnerCode.unusable(error).orElse(error));
+                    throw new NotRunnableException(
+                            learnerCode.describeUnusable(error).orElse(error));
                 }
                 if (event.causeSnippet() == null && event.snippet() instanceof VarSnippet temporary) {
                     shell.drop(temporary);
@@ -291,7 +292,7 @@ final class LocalShell implements Shell {
         UnresolvedReferences unresolved = new UnresolvedReferences(shell);
         return shell.methods()
                 .filter(each -> !isPreloaded(each) && !unresolved.missing(each).isEmpty())
-                .filter(each -> !learnerCode.targets().isInAClass(each.name(), source))
+                .filter(each -> !learnerCode.callTargets().isInAClass(each.name(), source))
                 .filter(each -> Pattern.compile("\\b" + each.name() + "\\b")
                         .matcher(source)
                         .find())
@@ -343,13 +344,13 @@ final class LocalShell implements Shell {
     }
 
     private static Completion completion(String text, int from) {
-        boolean open = text.endsWith(".") || text.endsWith("(") || text.endsWith("<");
-        return new Completion(from, text, !open);
+        boolean isUnfinished = text.endsWith(".") || text.endsWith("(") || text.endsWith("<");
+        return new Completion(from, text, !isUnfinished);
     }
 
     @Override
     public Optional<SnippetLine> snippetLine(String className, int line) {
-        return learnerCode.line(RetiredClasses.inJShell(className), line);
+        return learnerCode.line(RetiredClasses.withJShellNames(className), line);
     }
 
     @Override

@@ -60,7 +60,7 @@ final class Overloads {
         List<MethodSnippet> declared = methodsNamed(name);
         List<ParsedInput> others = Stream.concat(
                         declared.stream(), waiting.filter(each -> each.name().equals(name)))
-                .map(each -> ParsedInput.of(SnippetEdits.written(each.source())))
+                .map(each -> ParsedInput.of(SnippetEdits.originalSource(each.source())))
                 .filter(each -> each.overloads(added))
                 .toList();
         if (others.isEmpty()) {
@@ -76,7 +76,7 @@ final class Overloads {
     }
 
     /** The learner's linked methods that JShell holds. */
-    List<MethodSnippet> ofLearner() {
+    List<MethodSnippet> linkedLearnerMethods() {
         return shell.methods()
                 .filter(each -> isLinked(each) && !LocalShell.isPreloaded(each))
                 .toList();
@@ -95,11 +95,11 @@ final class Overloads {
         edits.declaration(MethodTree.class)
                 .filter(method -> method.getBody() != null
                         && mentions.containsKey(method.getName().toString()))
-                .ifPresent(method -> edits.insert(edits.parsed().start(method.getBody()) + 1, mentionsFor(method)));
+                .ifPresent(method -> edits.insert(edits.parsed().start(method.getBody()) + 1, deadCodeFor(method)));
         return edits.result();
     }
 
-    private String mentionsFor(MethodTree method) {
+    private String deadCodeFor(MethodTree method) {
         Set<String> names = mentions.getOrDefault(method.getName().toString(), Set.of());
         String variables = names.stream()
                 .filter(name -> method.getParameters().stream()
@@ -143,7 +143,7 @@ final class Overloads {
     }
 
     /** Returns the overload that the learner could still declare to correct this error, such as {@code method size(int)}. */
-    Optional<String> awaitedBy(DeclarationSnippet caller, Diag error) {
+    Optional<String> overloadAwaitedBy(DeclarationSnippet caller, Diag error) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(caller.source());
         int offset = (int) error.getStartPosition();
         for (Tree each : parsed.around(offset)) {

@@ -29,18 +29,18 @@ final class Placeholder {
      */
     static String withoutBodies(String declaration) {
         ParsedMembers parsed = ParsedMembers.of(declaration);
-        Deque<Tree> lastFirst = new ArrayDeque<>();
+        Deque<Tree> bodiesLastFirst = new ArrayDeque<>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
                 if (method.getBody() != null && method.getReturnType() != null) {
-                    lastFirst.push(method.getBody());
+                    bodiesLastFirst.push(method.getBody());
                 }
                 return null;
             }
         }.scan(parsed.members(), null);
         StringBuilder source = new StringBuilder(declaration);
-        for (Tree body : lastFirst) {
+        for (Tree body : bodiesLastFirst) {
             source.replace(parsed.start(body), parsed.end(body), "{ throw new UnsupportedOperationException(); }");
         }
         return source.toString();

@@ -39,14 +39,15 @@ import quorumbook.repl.input.SubmittedProgram;
 public final class ProgramCompiler {
     private final Factory factory;
     private final Connections cluster;
-    private final List<String> required;
+    private final List<String> requiredMethods;
 
     private final List<String> taskMethods;
 
-    private ProgramCompiler(Factory factory, Connections cluster, List<String> required, List<String> taskMethods) {
+    private ProgramCompiler(
+            Factory factory, Connections cluster, List<String> requiredMethods, List<String> taskMethods) {
         this.factory = factory;
         this.cluster = cluster;
-        this.required = required;
+        this.requiredMethods = requiredMethods;
         this.taskMethods = taskMethods;
     }
 
@@ -92,8 +93,8 @@ public final class ProgramCompiler {
                 "A Java class cannot have this code. Your program still runs, but by the rules of JShell, which ignores modifiers and has no \"this\".");
         return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
-            int first = load(shell::load, program, helpers);
-            return located(shell.refusals(), program, first).stream()
+            int helperCount = load(shell::load, program, helpers);
+            return locateInProgram(shell.refusals(), program, helperCount).stream()
                     .map(each -> each.asWarning().withAdvice(advice))
                     .toList();
         });
@@ -104,7 +105,8 @@ public final class ProgramCompiler {
         return problemsIn(fileName, shell -> {
             ProgramText program = ProgramText.of(text, shell.reader());
             return errors(shell, program, helpers).isEmpty()
-                    ? Signatures.errors(shell.shell(), program, ProgramText.of(starter, shell.reader()), required)
+                    ? Signatures.errors(
+                            shell.shell(), program, ProgramText.of(starter, shell.reader()), requiredMethods)
                     : List.of();
         });
     }
@@ -135,11 +137,11 @@ public final class ProgramCompiler {
 
     /** Loads the program, and returns the number of helpers, which come before the program's inputs. */
     private int load(BiConsumer<ProgramDraft, List<String>> loading, ProgramText program, List<String> helpers) {
-        List<String> used = program.usedAmong(helpers, required::contains);
+        List<String> usedHelpers = program.usedHelpers(helpers, requiredMethods::contains);
         loading.accept(
-                draft(program.text(), used),
-                Stream.concat(used.stream(), program.sources().stream()).toList());
-        return used.size();
+                draft(program.text(), usedHelpers),
+                Stream.concat(usedHelpers.stream(), program.sources().stream()).toList());
+        return usedHelpers.size();
     }
 
     private ProgramDraft draft(String text, List<String> helpers) {
@@ -147,10 +149,11 @@ public final class ProgramCompiler {
                 "", new SubmittedProgram(text, InputReader.write(helpers), "").code(), taskMethods, cluster);
     }
 
-    private static List<CompileProblem> located(List<DryShell.InputError> errors, ProgramText program, int first) {
+    private static List<CompileProblem> locateInProgram(
+            List<DryShell.InputError> errors, ProgramText program, int helperCount) {
         return errors.stream()
-                .filter(each -> each.input() >= first)
-                .map(each -> program.locate(program.inputs().get(each.input() - first), each.problem()))
+                .filter(each -> each.input() >= helperCount)
+                .map(each -> program.locate(program.inputs().get(each.input() - helperCount), each.problem()))
                 .sorted(Comparator.comparingInt(CompileProblem::from))
                 .distinct()
                 .toList();
@@ -161,9 +164,9 @@ public final class ProgramCompiler {
      * instead of JShell's, because JShell also rejects some valid Java.
      */
     private List<CompileProblem> allErrors(DryShell shell, ProgramText program, List<String> helpers) {
-        int first = load(shell::load, program, helpers);
-        List<CompileProblem> errors = located(shell.errors(), program, first);
-        List<CompileProblem> refusals = located(shell.refusals(), program, first);
+        int helperCount = load(shell::load, program, helpers);
+        List<CompileProblem> errors = locateInProgram(shell.errors(), program, helperCount);
+        List<CompileProblem> refusals = locateInProgram(shell.refusals(), program, helperCount);
         Predicate<CompileProblem> isAboutAMember = error -> program.at(error.from())
                 .map(input -> ParsedInput.of(input.text()))
                 .filter(input -> input.isInitializerBlock()
@@ -199,8 +202,9 @@ public final class ProgramCompiler {
         return factory.submit(cluster, shell -> {
                     ProgramText program = ProgramText.of(text, shell.reader());
                     Optional<Input> edited = program.at(cursor);
-                    List<String> used = program.usedAmong(helpers, name -> !word.isEmpty() && name.startsWith(word));
-                    shell.loadImports(Stream.concat(used.stream(), program.sources().stream())
+                    List<String> usedHelpers =
+                            program.usedHelpers(helpers, name -> !word.isEmpty() && name.startsWith(word));
+                    shell.loadImports(Stream.concat(usedHelpers.stream(), program.sources().stream())
                             .toList());
                     int start = edited.map(input -> program.startOfLine(input.line()))
                             .orElse(lineStart);
@@ -210,7 +214,7 @@ public final class ProgramCompiler {
                             .filter(input -> input.isDeclaration() || input.isInitializerBlock())
                             .isPresent();
                     String opening = "class " + GeneratedNames.simpleNameOfProgram(0) + " {"
-                            + shell.classBody(draft(others, used))
+                            + shell.classBody(draft(others, usedHelpers))
                             + (isMember ? "\n" : "\nvoid $statements() throws Throwable {\n");
                     return query.apply(
                             shell.shell(),
@@ -238,11 +242,11 @@ public final class ProgramCompiler {
          * Creates a compiler for the programs of one exercise.
          *
          * @param cluster decides which imports and predefined names there are
-         * @param required the names of the methods without which nothing can be checked
+         * @param requiredMethods the names of the methods without which nothing can be checked
          * @param taskMethods the names of the methods that a check calls; empty if the exercise does not state them
          */
-        public ProgramCompiler of(Connections cluster, List<String> required, List<String> taskMethods) {
-            return new ProgramCompiler(this, cluster, required, taskMethods);
+        public ProgramCompiler of(Connections cluster, List<String> requiredMethods, List<String> taskMethods) {
+            return new ProgramCompiler(this, cluster, requiredMethods, taskMethods);
         }
 
         private synchronized <T> CompletableFuture<List<T>> submit(

@@ -35,7 +35,7 @@ import quorumbook.repl.input.ParsedInput;
  */
 final class ProgramMembers {
     /** Marks a type's key in the maps of imports. A type and a method or field may share a name, but have separate imports. */
-    private static final String TYPE = "type:";
+    private static final String TYPE_KEY_PREFIX = "type:";
 
     private final JShell shell;
     private final Consumer<String> preload;
@@ -47,7 +47,7 @@ final class ProgramMembers {
     private record Origin(String className, boolean isHelper) {}
 
     /** Whether the learner's snippets may use a name that is not imported from its latest class. */
-    private boolean hasChanged;
+    private boolean importsMayBeStale;
 
     /** @param preload evaluates a generated snippet */
     ProgramMembers(JShell shell, Consumer<String> preload) {
@@ -69,7 +69,7 @@ final class ProgramMembers {
                 .flatMap(each -> each.input().declarations().stream())
                 .toList();
         shell.snippets()
-                .filter(each -> shell.status(each).isActive() && !isOwnImport(each))
+                .filter(each -> shell.status(each).isActive() && !isMemberImport(each))
                 .filter(each -> declared.stream().anyMatch(declaration -> replaces(declaration, each)))
                 // JShell can crash when it recompiles a method whose parameter's type is gone.
                 .sorted(Comparator.comparing(each -> !(each instanceof MethodSnippet)))
@@ -79,7 +79,7 @@ final class ProgramMembers {
                 .removeIf(old -> !old.getValue().className().equals(owner.name())
                         && (!old.getKey().isDeclaration() || declared.stream().anyMatch(old.getKey()::replaces)));
         parts.forEach(each -> members.put(each.input(), new Origin(owner.name(), each.isHelper())));
-        hasChanged = true;
+        importsMayBeStale = true;
     }
 
     /** A method also replaces the predefined overloads of its name, because the program's class has its own copies of them. */
@@ -91,7 +91,7 @@ final class ProgramMembers {
             case METHOD ->
                 snippet instanceof MethodSnippet
                         && (LocalShell.isPreloaded(snippet)
-                                || ParsedInput.of(SnippetEdits.written(snippet.source()))
+                                || ParsedInput.of(SnippetEdits.originalSource(snippet.source()))
                                         .replaces(member));
             case VARIABLE -> snippet instanceof VarSnippet;
             case TYPE, IMPORT -> snippet instanceof TypeDeclSnippet || snippet instanceof ImportSnippet;
@@ -110,7 +110,7 @@ final class ProgramMembers {
     /** Removes the members of that name, and returns whether there were any. */
     boolean remove(String name) {
         shell.imports()
-                .filter(each -> isOwnImport(each) && each.name().equals(name))
+                .filter(each -> isMemberImport(each) && each.name().equals(name))
                 .toList()
                 .forEach(each -> LearnerCode.drop(shell, each));
         return members.keySet().removeIf(each -> each.names().contains(name));
@@ -122,28 +122,28 @@ final class ProgramMembers {
 
     /** Removes each earlier class whose own declarations have all been replaced. Returns the helpers that were still in those classes. */
     List<ParsedInput> removeReplacedClasses(Optional<String> latest) {
-        Set<String> kept = new HashSet<>(latest.stream().toList());
+        Set<String> keptClasses = new HashSet<>(latest.stream().toList());
         members.forEach((member, origin) -> {
             if (member.isDeclaration() && !origin.isHelper()) {
-                kept.add(origin.className());
+                keptClasses.add(origin.className());
             }
         });
-        List<ParsedInput> left = new ArrayList<>(members.keySet());
-        members.values().removeIf(each -> !kept.contains(each.className()));
-        left.removeIf(each ->
+        List<ParsedInput> removedHelpers = new ArrayList<>(members.keySet());
+        members.values().removeIf(each -> !keptClasses.contains(each.className()));
+        removedHelpers.removeIf(each ->
                 members.containsKey(each) || !each.isDeclaration() || Predefined.NAMES.containsAll(each.names()));
         shell.imports()
-                .filter(each -> isOwnImport(each) && !kept.contains(GeneratedNames.ownerOf(each.fullname())))
+                .filter(each -> isMemberImport(each) && !keptClasses.contains(GeneratedNames.ownerOf(each.fullname())))
                 .toList()
                 .forEach(each -> LearnerCode.drop(shell, each));
-        return left;
+        return removedHelpers;
     }
 
     void clear() {
         members.clear();
     }
 
-    private static boolean isOwnImport(Snippet snippet) {
+    private static boolean isMemberImport(Snippet snippet) {
         return snippet instanceof ImportSnippet imported
                 && imported.fullname().startsWith(GeneratedNames.PROGRAM_PREFIX);
     }
@@ -164,8 +164,8 @@ final class ProgramMembers {
 
     /** Updates the imports, so that the earlier snippets use the latest classes. */
     void updateImports(Stream<Snippet> learnersSnippets) {
-        if (hasChanged) {
-            hasChanged = false;
+        if (importsMayBeStale) {
+            importsMayBeStale = false;
             String sources = learnersSnippets.map(Snippet::source).collect(Collectors.joining("\n"));
             if (!sources.isEmpty()) {
                 importFor(sources);
@@ -179,7 +179,7 @@ final class ProgramMembers {
         members.forEach((member, owner) -> {
             for (Declaration each : member.declarations()) {
                 if (each.kind() == Declaration.Kind.TYPE) {
-                    byKey.put(TYPE + each.name(), "import %s.%s;".formatted(owner.className(), each.name()));
+                    byKey.put(TYPE_KEY_PREFIX + each.name(), "import %s.%s;".formatted(owner.className(), each.name()));
                 } else if (isMentioned.test(each.name())) {
                     byKey.put(
                             each.name(),
@@ -188,8 +188,9 @@ final class ProgramMembers {
             }
         });
         Map<String, ImportSnippet> present = shell.imports()
-                .filter(ProgramMembers::isOwnImport)
-                .collect(Collectors.toMap(each -> (each.isStatic() ? "" : TYPE) + each.name(), each -> each));
+                .filter(ProgramMembers::isMemberImport)
+                .collect(
+                        Collectors.toMap(each -> (each.isStatic() ? "" : TYPE_KEY_PREFIX) + each.name(), each -> each));
         byKey.forEach((key, wanted) -> {
             Optional<ImportSnippet> old = Optional.ofNullable(present.get(key));
             if (old.filter(each -> each.source().equals(wanted)).isEmpty()) {

@@ -27,14 +27,14 @@ record ProgramText(String text, List<Input> inputs) {
     private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     static ProgramText of(String text, InputReader reader) {
-        String opened = SolutionFiles.submission("", text, path -> Optional.empty());
+        String asSubmission = SolutionFiles.submission("", text, path -> Optional.empty());
         // If the text is a Java source file, {@code submission} puts one marker line before it.
-        int added = opened.equals(text) ? 0 : 1;
+        int addedLines = asSubmission.equals(text) ? 0 : 1;
         return new ProgramText(
                 text,
-                reader.numbered(opened).stream()
+                reader.numbered(asSubmission).stream()
                         .filter(input -> DryShell.isJava(input.text()))
-                        .map(input -> new Input(input.text(), input.line() - added))
+                        .map(input -> new Input(input.text(), input.line() - addedLines))
                         .toList());
     }
 
@@ -101,24 +101,29 @@ record ProgramText(String text, List<Input> inputs) {
      *
      * @param alsoUsed accepts the names of helpers that count as used even if the program does not mention them
      */
-    List<String> usedAmong(List<String> helpers, Predicate<String> alsoUsed) {
+    List<String> usedHelpers(List<String> helpers, Predicate<String> alsoUsed) {
         if (helpers.isEmpty()) {
             return helpers;
         }
-        List<Declaration> own = sources().stream()
+        List<Declaration> ownDeclarations = sources().stream()
                 .flatMap(source -> Declaration.in(source).stream())
                 .toList();
-        List<Definition> others = new ArrayList<>();
+        List<Definition> unreplacedHelpers = new ArrayList<>();
         for (String helper : helpers) {
             List<Declaration> declared = Declaration.in(helper);
-            if (declared.stream().noneMatch(each -> own.stream().anyMatch(each::replaces))) {
-                others.add(new Definition(
+            if (declared.stream().noneMatch(each -> ownDeclarations.stream().anyMatch(each::replaces))) {
+                unreplacedHelpers.add(new Definition(
                         helper, declared.stream().map(Declaration::name).toList()));
             }
         }
         String used = Stream.concat(
-                        others.stream().flatMap(each -> each.names().stream()).filter(alsoUsed), sources().stream())
+                        unreplacedHelpers.stream()
+                                .flatMap(each -> each.names().stream())
+                                .filter(alsoUsed),
+                        sources().stream())
                 .collect(Collectors.joining("\n"));
-        return Definition.usedBy(used, others).stream().map(Definition::source).toList();
+        return Definition.usedBy(used, unreplacedHelpers).stream()
+                .map(Definition::source)
+                .toList();
     }
 }

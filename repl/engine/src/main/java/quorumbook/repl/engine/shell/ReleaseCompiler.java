@@ -93,8 +93,8 @@ final class ReleaseCompiler {
             if (!isExamined || !isLearnersText) {
                 return Optional.empty();
             }
-            String written = SnippetEdits.written(wrapper.source());
-            int offset = SnippetEdits.writtenOffset(wrapper.source(), inSnippet);
+            String written = SnippetEdits.originalSource(wrapper.source());
+            int offset = SnippetEdits.originalOffset(wrapper.source(), inSnippet);
             CompileProblem problem = CompileProblem.at(written, offset, offset, error.getMessage(Locale.ROOT), true);
             return Optional.of(new Result.Rejected(
                     wrapper.source(), List.of(Advice.explain(problem, error.getCode(), written)), Optional.empty()));

@@ -39,14 +39,14 @@ final class ResultMapper {
      * The result of a snippet.
      *
      * @param events all events of its evaluation
-     * @param whole the whole input, to which the positions of problems refer
-     * @param offset where the snippet begins in {@code whole}
+     * @param wholeInput the whole input, to which the positions of problems refer
+     * @param offset where the snippet begins in {@code wholeInput}
      */
-    Result of(SnippetEvent event, List<SnippetEvent> events, String whole, int offset) {
+    Result of(SnippetEvent event, List<SnippetEvent> events, String wholeInput, int offset) {
         Snippet snippet = event.snippet();
         String source = snippet.source().strip();
         if (event.status() == Status.REJECTED) {
-            return new Result.Rejected(source, problems(snippet, whole, offset), lostVariable(events));
+            return new Result.Rejected(source, problems(snippet, wholeInput, offset), lostVariable(events));
         }
         if (event.exception() != null) {
             return new Result.Thrown(source, exception(event.exception()));
@@ -76,14 +76,14 @@ final class ResultMapper {
     }
 
     private static Optional<String> lostVariable(List<SnippetEvent> events) {
-        return overwritten(events)
+        return overwrittenSnippets(events)
                 .filter(VarSnippet.class::isInstance)
                 .map(each -> ((VarSnippet) each).name())
                 .findFirst();
     }
 
     /** The snippets that an evaluation has replaced. */
-    static Stream<Snippet> overwritten(List<SnippetEvent> events) {
+    static Stream<Snippet> overwrittenSnippets(List<SnippetEvent> events) {
         return events.stream()
                 .filter(each -> each.status() == Status.OVERWRITTEN)
                 .map(SnippetEvent::snippet);
@@ -112,7 +112,7 @@ final class ResultMapper {
     }
 
     /** The result of a declaration that waits for a later declaration. It is shown like any other forward reference. */
-    Result waiting(WaitingDeclarations.Waiting waiting) {
+    Result waitingResult(WaitingDeclarations.Waiting waiting) {
         DeclarationSnippet snippet = waiting.snippet();
         return new Result.Declared(
                 snippet.source().strip(), kind(snippet.subKind()), name(snippet), "created", waiting.missing());
@@ -125,12 +125,12 @@ final class ResultMapper {
     }
 
     private static String change(SnippetEvent event, List<SnippetEvent> events) {
-        if (overwritten(events).findAny().isEmpty()) {
+        if (overwrittenSnippets(events).findAny().isEmpty()) {
             return "created";
         }
         // The agent JVM never redefines a class, so JShell reports every change as a signature change. Compare the
         // signatures here.
-        boolean sameSignature = overwritten(events)
+        boolean sameSignature = overwrittenSnippets(events)
                 .anyMatch(each -> each instanceof MethodSnippet before
                         && event.snippet() instanceof MethodSnippet after
                         && before.signature().equals(after.signature()));
@@ -151,21 +151,21 @@ final class ResultMapper {
     }
 
     /** The compiler's errors and warnings for a snippet. */
-    List<CompileProblem> problems(Snippet snippet, String whole, int offset) {
+    List<CompileProblem> problems(Snippet snippet, String wholeInput, int offset) {
         return Advice.withoutFollowUps(
                 shell.diagnostics(snippet)
-                        .map(each -> problem(each, snippet.source(), whole, offset))
+                        .map(each -> problem(each, snippet.source(), wholeInput, offset))
                         .toList(),
-                whole);
+                wholeInput);
     }
 
-    private static CompileProblem problem(Diag diag, String source, String whole, int offset) {
+    private static CompileProblem problem(Diag diag, String source, String wholeInput, int offset) {
 
-        int from = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getStartPosition()));
-        int to = offset + SnippetEdits.writtenOffset(source, (int) Math.max(0, diag.getEndPosition()));
+        int from = offset + SnippetEdits.originalOffset(source, (int) Math.max(0, diag.getStartPosition()));
+        int to = offset + SnippetEdits.originalOffset(source, (int) Math.max(0, diag.getEndPosition()));
         return Advice.explain(
-                CompileProblem.at(whole, from, to, diag.getMessage(Locale.ROOT), diag.isError()),
+                CompileProblem.at(wholeInput, from, to, diag.getMessage(Locale.ROOT), diag.isError()),
                 diag.getCode(),
-                whole);
+                wholeInput);
     }
 }

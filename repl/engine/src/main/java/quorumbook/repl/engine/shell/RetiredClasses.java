@@ -27,7 +27,7 @@ final class RetiredClasses {
     private final Map<String, Map<String, byte[]>> classes = new HashMap<>();
 
     private final Map<String, Integer> generations = new HashMap<>();
-    private final Set<String> retired = new HashSet<>();
+    private final Set<String> retiredNames = new HashSet<>();
 
     private static String outermost(String className) {
         return String.join("", GeneratedNames.mentionedIn(className));
@@ -38,12 +38,12 @@ final class RetiredClasses {
     }
 
     boolean contains(ClassBytecodes each) {
-        return retired.contains(outermost(each.name()));
+        return retiredNames.contains(outermost(each.name()));
     }
 
     void retireAllBut(Set<String> current) {
         for (String name : classes.keySet()) {
-            if (!current.contains(name) && retired.add(name)) {
+            if (!current.contains(name) && retiredNames.add(name)) {
                 generations.merge(name, 1, Integer::sum);
             }
         }
@@ -52,8 +52,8 @@ final class RetiredClasses {
     /** The retired classes that current snippets use again. The caller must load them now. */
     List<ClassBytecodes> takeReused(Supplier<Set<String>> current) {
         List<ClassBytecodes> reused = new ArrayList<>();
-        for (String name : retired.isEmpty() ? Set.<String>of() : current.get()) {
-            if (retired.remove(name)) {
+        for (String name : retiredNames.isEmpty() ? Set.<String>of() : current.get()) {
+            if (retiredNames.remove(name)) {
                 classes.getOrDefault(name, Map.of())
                         .forEach((each, bytes) -> reused.add(new ClassBytecodes(each, bytes)));
             }
@@ -62,12 +62,12 @@ final class RetiredClasses {
     }
 
     /** Replaces each generated class name in the text with the name that the class has in the learner's JVM. */
-    String inJvm(String text) {
+    String withJvmNames(String text) {
         return GeneratedNames.withSuffixes(
                 text, name -> generations.containsKey(name) ? "v" + generations.get(name) : "");
     }
 
-    ClassBytecodes inJvm(ClassBytecodes each) {
+    ClassBytecodes withJvmNames(ClassBytecodes each) {
         if (Collections.disjoint(generations.keySet(), GeneratedNames.mentionedIn(each.bytecodes()))) {
             return each;
         }
@@ -76,20 +76,23 @@ final class RetiredClasses {
             @Override
             public @Nullable String readUTF8(int offset, char[] buffer) {
                 String constant = super.readUTF8(offset, buffer);
-                return constant == null ? null : inJvm(constant);
+                return constant == null ? null : withJvmNames(constant);
             }
         }.accept(writer, 0);
-        return new ClassBytecodes(inJvm(each.name()), writer.toByteArray());
+        return new ClassBytecodes(withJvmNames(each.name()), writer.toByteArray());
     }
 
-    static String inJShell(String className) {
+    static String withJShellNames(String className) {
         return className.replaceFirst("^(REPL\\.\\$JShell\\$\\w+)v\\d+", "$1");
     }
 
-    static StackTraceElement[] inJShell(StackTraceElement[] stack) {
+    static StackTraceElement[] withJShellNames(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .map(each -> new StackTraceElement(
-                        inJShell(each.getClassName()), each.getMethodName(), each.getFileName(), each.getLineNumber()))
+                        withJShellNames(each.getClassName()),
+                        each.getMethodName(),
+                        each.getFileName(),
+                        each.getLineNumber()))
                 .toArray(StackTraceElement[]::new);
     }
 }

@@ -44,10 +44,10 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
      * Rejects a subclass that its parent does not permit. javac cannot check this, since it does not see the {@code permits} clause of an
      * opened type.
      */
-    Optional<Result> refuseUnlisted(String snippet, String whole, int offset) {
+    Optional<Result> refuseUnlisted(String snippet, String wholeInput, int offset) {
         List<ClassTree> parents = snippets.get()
-                .filter(each -> each.contains(SnippetEdits.hidden("permits")))
-                .flatMap(each -> ParsedMembers.of(SnippetEdits.written(each)).first(ClassTree.class).stream())
+                .filter(each -> each.contains(SnippetEdits.commentedOut("permits")))
+                .flatMap(each -> ParsedMembers.of(SnippetEdits.originalSource(each)).first(ClassTree.class).stream())
                 .filter(parent -> !parent.getPermitsClause().isEmpty())
                 .toList();
         if (parents.isEmpty()) {
@@ -61,25 +61,25 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
                         .findFirst()
                         .map(parent -> Message.of(
                                 "{0} is sealed, and its permits clause does not list {1}.", name(parent), name(type))))
-                .map(message -> CompileProblem.at(whole, offset, offset + snippet.length(), message, true))
+                .map(message -> CompileProblem.at(wholeInput, offset, offset + snippet.length(), message, true))
                 .map(problem -> new Result.Rejected(snippet, List.of(problem), Optional.empty()));
     }
 
     private boolean isSelfContained(String snippet) {
         List<ClassTree> types = typesIn(snippet);
-        return types.stream().allMatch(type -> hasItsRelativesAmong(type, types))
+        return types.stream().allMatch(type -> hasWholeHierarchyAmong(type, types))
                 && snippets.get().noneMatch(other -> addsSubclass(other, snippet));
     }
 
-    private static boolean hasItsRelativesAmong(ClassTree type, List<ClassTree> types) {
-        if (has(type, Modifier.NON_SEALED)) {
-            return types.stream().anyMatch(other -> has(other, Modifier.SEALED) && isSubclass(type, other));
+    private static boolean hasWholeHierarchyAmong(ClassTree type, List<ClassTree> types) {
+        if (hasModifier(type, Modifier.NON_SEALED)) {
+            return types.stream().anyMatch(other -> hasModifier(other, Modifier.SEALED) && isSubclass(type, other));
         }
         List<String> subclasses = types.stream()
                 .filter(other -> isSubclass(other, type))
                 .map(SealedTypes::name)
                 .toList();
-        return !has(type, Modifier.SEALED)
+        return !hasModifier(type, Modifier.SEALED)
                 || (!subclasses.isEmpty() && permitted(type).allMatch(subclasses::contains));
     }
 
@@ -90,7 +90,7 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
     private static boolean addsSubclass(String snippet, String parents) {
         List<ClassTree> types = typesIn(parents);
         return types.stream()
-                .filter(parent -> has(parent, Modifier.SEALED)
+                .filter(parent -> hasModifier(parent, Modifier.SEALED)
                         && parent.getPermitsClause().isEmpty())
                 .filter(parent -> snippet.contains(name(parent)))
                 .anyMatch(parent -> {
@@ -105,9 +105,9 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
         edits.declaration(ClassTree.class).stream()
                 .flatMap(SealedTypes::withNested)
                 .forEach(type -> {
-                    edits.hide(type.getModifiers(), "(?:non-)?" + KEYWORD);
-                    if (has(type, Modifier.SEALED)) {
-                        edits.hidePermitsClause(type);
+                    edits.commentOut(type.getModifiers(), "(?:non-)?" + KEYWORD);
+                    if (hasModifier(type, Modifier.SEALED)) {
+                        edits.commentOutPermitsClause(type);
                     }
                 });
         return edits.result();
@@ -146,7 +146,7 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
         return !errors(problems).isEmpty()
                 && errors(problems).stream()
                         .allMatch(each -> each.message().endsWith("cover all possible input values"))
-                && snippets.get().anyMatch(each -> each.contains(SnippetEdits.hidden(KEYWORD)));
+                && snippets.get().anyMatch(each -> each.contains(SnippetEdits.commentedOut(KEYWORD)));
     }
 
     private static List<CompileProblem> errors(List<CompileProblem> problems) {
@@ -167,7 +167,7 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
                         .flatMap(member -> withNested((ClassTree) member)));
     }
 
-    private static boolean has(ClassTree type, Modifier modifier) {
+    private static boolean hasModifier(ClassTree type, Modifier modifier) {
         return type.getModifiers().getFlags().contains(modifier);
     }
 

@@ -41,12 +41,12 @@ public final class SessionState {
     private final Deque<Snippet> resultsOfCalls = new ArrayDeque<>();
 
     /** The variables of earlier attempts. Their definitions stay, because a program may use them as helpers (outside definitions). */
-    private final Set<VarSnippet> ofEarlierAttempts = new HashSet<>();
+    private final Set<VarSnippet> variablesOfEarlierAttempts = new HashSet<>();
 
     /** The variables that JShell has reset, each with the template of the message that reports the reset. */
-    private final Map<VarSnippet, String> reset = new LinkedHashMap<>();
+    private final Map<VarSnippet, String> resetVariables = new LinkedHashMap<>();
 
-    private ShellProgram.Version earlier = ShellProgram.Version.NONE;
+    private ShellProgram.Version earlierVersion = ShellProgram.Version.NONE;
 
     /** @param evaluate evaluates a snippet of the learner's */
     SessionState(LearnerCode code, AgentExecutionControl control, Consumer<String> evaluate) {
@@ -54,36 +54,36 @@ public final class SessionState {
         this.code = code;
         this.control = control;
         this.evaluate = evaluate;
-        var unused = shell.onSnippetEvent(this::noteRecompilation);
+        var unused = shell.onSnippetEvent(this::recordReset);
     }
 
     /**
      * Records a variable that JShell has reset. JShell compiles a variable again when something that the variable depends on changes. If
      * the variable then gets a new class, or no class, it loses its value.
      */
-    private void noteRecompilation(SnippetEvent event) {
+    private void recordReset(SnippetEvent event) {
         boolean isReset = event.isSignatureChange()
                 && event.previousStatus() == Snippet.Status.VALID
                 && event.causeSnippet() != null;
         if (isReset
                 && event.snippet() instanceof VarSnippet variable
                 && !LocalShell.isPreloaded(variable)
-                && !ofEarlierAttempts.contains(variable)) {
+                && !variablesOfEarlierAttempts.contains(variable)) {
             boolean isByImport = event.causeSnippet() instanceof ImportSnippet cause
                     && cause.fullname().endsWith("*");
-            reset.put(variable, isByImport ? LOST_BY_IMPORT : Notice.VARIABLES_LOST.template());
+            resetVariables.put(variable, isByImport ? LOST_BY_IMPORT : Notice.VARIABLES_LOST.template());
         }
     }
 
     /** Messages that name the variables that JShell has reset since the last call, except dropped or redeclared variables. */
     public List<String> notesOnResetVariables() {
         Map<String, String> namesByTemplate = new LinkedHashMap<>();
-        reset.forEach((variable, template) -> {
+        resetVariables.forEach((variable, template) -> {
             if (shell.status(variable).isActive()) {
                 namesByTemplate.merge(template, variable.name(), (one, other) -> one + ", " + other);
             }
         });
-        reset.clear();
+        resetVariables.clear();
         return namesByTemplate.entrySet().stream()
                 .map(each -> Texts.of(each.getKey(), each.getValue()))
                 .toList();
@@ -94,10 +94,10 @@ public final class SessionState {
         ShellProgram.Version latest = code.program().version();
         List<String> lost = new ArrayList<>();
         for (Snippet each : code.snippets()
-                .filter(Predicate.not(ofEarlierAttempts::contains))
+                .filter(Predicate.not(variablesOfEarlierAttempts::contains))
                 .toList()) {
             if (each instanceof VarSnippet variable
-                    && (reset.containsKey(variable) || holdsReplacedCode(variable, latest))) {
+                    && (resetVariables.containsKey(variable) || holdsReplacedCode(variable, latest))) {
                 lost.add(variable.name());
             } else if (!isDefinition(each) && !resultsOfCalls.contains(each)) {
                 dropIfItRanProgram(each);
@@ -115,7 +115,7 @@ public final class SessionState {
             }
         }
         code.log().forgetReplaced(code.texts());
-        earlier = latest;
+        earlierVersion = latest;
         return named;
     }
 
@@ -125,14 +125,16 @@ public final class SessionState {
      */
     private boolean holdsReplacedCode(VarSnippet variable, ShellProgram.Version latest) {
         boolean isCallback = isDefinition(variable)
-                && earlier.isUsedBy(variable.source())
+                && earlierVersion.isUsedBy(variable.source())
                 && CallbackVariable.of(variable.source()).isPresent();
-        return isCallback || earlier.declaresTypeIn(variable.typeName()) || latest.declaresTypeIn(variable.typeName());
+        return isCallback
+                || earlierVersion.declaresTypeIn(variable.typeName())
+                || latest.declaresTypeIn(variable.typeName());
     }
 
     private void dropIfItRanProgram(Snippet statement) {
-        boolean isInFile = earlier.hasStatement(statement.source());
-        if (isInFile || earlier.isUsedBy(statement.source())) {
+        boolean isInFile = earlierVersion.hasStatement(statement.source());
+        if (isInFile || earlierVersion.isUsedBy(statement.source())) {
             if (statement instanceof VarSnippet && !isInFile) {
                 resultsOfCalls.add(statement);
             } else {
@@ -169,12 +171,12 @@ public final class SessionState {
     }
 
     public boolean hasProgram() {
-        return !earlier.equals(ShellProgram.Version.NONE);
+        return !earlierVersion.equals(ShellProgram.Version.NONE);
     }
 
     public Set<String> classesOutsideProgram() {
-        return control.inJvm(
-                classesOf(each -> !(each instanceof PersistentSnippet named && earlier.isMentionedIn(named.name()))));
+        return control.namesInLearnerJvm(classesOf(
+                each -> !(each instanceof PersistentSnippet named && earlierVersion.isMentionedIn(named.name()))));
     }
 
     private Set<String> classesOf(Predicate<Snippet> selected) {
@@ -190,11 +192,11 @@ public final class SessionState {
     public void endAttempt() {
         code.snippets().filter(each -> !isDefinition(each)).toList().forEach(each -> LearnerCode.drop(shell, each));
         resultsOfCalls.clear();
-        reset.clear();
-        ofEarlierAttempts.clear();
-        shell.variables().filter(each -> !LocalShell.isPreloaded(each)).forEach(ofEarlierAttempts::add);
+        resetVariables.clear();
+        variablesOfEarlierAttempts.clear();
+        shell.variables().filter(each -> !LocalShell.isPreloaded(each)).forEach(variablesOfEarlierAttempts::add);
         code.program().unload();
-        earlier = ShellProgram.Version.NONE;
+        earlierVersion = ShellProgram.Version.NONE;
     }
 
     /** The learner's variables of this attempt. A variable of an unknown type is left out, because it has no value. */
@@ -202,7 +204,7 @@ public final class SessionState {
         return shell.variables()
                 .filter(each -> !LocalShell.isPreloaded(each)
                         && shell.status(each) == Snippet.Status.VALID
-                        && !ofEarlierAttempts.contains(each));
+                        && !variablesOfEarlierAttempts.contains(each));
     }
 
     /**
@@ -214,7 +216,7 @@ public final class SessionState {
         return variables()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .flatMap(variable -> control.inJvm(classesOf(variable::equals)).stream()
+                .flatMap(variable -> control.namesInLearnerJvm(classesOf(variable::equals)).stream()
                         .map(serialize)
                         .filter(value -> !value.isEmpty())
                         .map(value -> "%s %s = quorumbook.agent.snippet.ValueCopy.read(\"%s\");"
@@ -223,13 +225,15 @@ public final class SessionState {
     }
 
     public List<String> sourcesOfVariables() {
-        return variables().map(each -> LearnerCode.written(each.source())).toList();
+        return variables()
+                .map(each -> LearnerCode.originalSource(each.source()))
+                .toList();
     }
 
     /** A note that names the variables of earlier attempts that the source uses, also through methods. Reports each variable once. */
     public Optional<Result> noteOnLostValues(String source) {
-        ofEarlierAttempts.removeIf(each -> !shell.status(each).isActive());
-        if (ofEarlierAttempts.isEmpty() || code.program().has(source)) {
+        variablesOfEarlierAttempts.removeIf(each -> !shell.status(each).isActive());
+        if (variablesOfEarlierAttempts.isEmpty() || code.program().hasResultFor(source)) {
             return Optional.empty();
         }
         List<Definition> methods = shell.methods()
@@ -241,12 +245,12 @@ public final class SessionState {
         Definition.usedBy(source, methods)
                 .forEach(each -> used.addAll(ParsedInput.of(each.source()).uses()));
         used.removeAll(input.names());
-        List<String> lost = ofEarlierAttempts.stream()
+        List<String> lost = variablesOfEarlierAttempts.stream()
                 .map(VarSnippet::name)
                 .filter(used::contains)
                 .sorted()
                 .toList();
-        ofEarlierAttempts.removeIf(each -> lost.contains(each.name()));
+        variablesOfEarlierAttempts.removeIf(each -> lost.contains(each.name()));
         return lost.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Result.Note(Texts.of(

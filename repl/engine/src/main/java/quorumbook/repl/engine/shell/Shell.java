@@ -24,8 +24,8 @@ public interface Shell extends AutoCloseable {
     }
 
     /** The snippet as the learner wrote it, without the edits that were made for JShell. */
-    static String written(String snippet) {
-        return SnippetEdits.written(snippet);
+    static String originalSource(String snippet) {
+        return SnippetEdits.originalSource(snippet);
     }
 
     /** Splits off the first snippet of a source. */
@@ -42,17 +42,17 @@ public interface Shell extends AutoCloseable {
     /** Whether the last snippet of the source is complete. */
     default Completeness completeness(String source) {
         String rest = source;
-        boolean any = false;
+        boolean hasSnippet = false;
         while (true) {
             Piece piece = analyze(rest);
             if (piece.completeness() == Completeness.EMPTY) {
-                return any ? Completeness.COMPLETE : Completeness.EMPTY;
+                return hasSnippet ? Completeness.COMPLETE : Completeness.EMPTY;
             }
             if (piece.completeness() != Completeness.COMPLETE
                     || piece.remaining().isEmpty()) {
                 return piece.completeness();
             }
-            any = true;
+            hasSnippet = true;
             rest = piece.remaining();
         }
     }
@@ -70,7 +70,7 @@ public interface Shell extends AutoCloseable {
     void drop(String name);
 
     /** Removes the learner's definitions of that name, and returns whether there were any. */
-    boolean dropOwn(String name);
+    boolean dropLearnerDefinitions(String name);
 
     /**
      * Compiles a program's declarations as one class, unless they are valid only as snippets. Nothing runs. In both cases the caller must
@@ -81,10 +81,10 @@ public interface Shell extends AutoCloseable {
     /**
      * Evaluates one snippet, or source files. For source files, an empty result means that the caller must evaluate {@link #snippetsOf}.
      *
-     * @param whole the whole input, to which the positions of problems refer
-     * @param offset where the snippet begins in {@code whole}
+     * @param wholeInput the whole input, to which the positions of problems refer
+     * @param offset where the snippet begins in {@code wholeInput}
      */
-    Optional<Result> evaluate(String snippetSource, String whole, int offset);
+    Optional<Result> evaluate(String snippetSource, String wholeInput, int offset);
 
     /**
      * Compiles again the declarations that wait for a later declaration.

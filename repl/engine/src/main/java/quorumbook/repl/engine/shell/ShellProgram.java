@@ -49,14 +49,14 @@ final class ShellProgram {
     private final ProgramMembers members;
 
     /** The parts of the program, such as members and statements, whose inputs have not been evaluated yet. */
-    private final Set<Part> pending = new HashSet<>();
+    private final Set<Part> pendingParts = new HashSet<>();
 
-    private ProgramJavac.Outcome latest = ProgramJavac.Outcome.NO_CLASS;
+    private ProgramJavac.Outcome latestOutcome = ProgramJavac.Outcome.NO_CLASS;
     private List<String> fieldNames = List.of();
     private List<TrialLine> trialLines = List.of();
     private List<SetUpLine> setUpLines = List.of();
     private Version version = Version.NONE;
-    private int versions;
+    private int versionCount;
 
     /**
      * One version of the program.
@@ -107,14 +107,14 @@ final class ShellProgram {
 
     /** Compiles and loads the class. None of the program runs. */
     DeclaredProgram declare(ProgramParts parts) {
-        pending.clear();
+        pendingParts.clear();
         Optional<ProgramJavac> javac =
                 Optional.of(parts).filter(ProgramJavac::hasMembers).map(this::javac);
-        latest = javac.map(ProgramJavac::compile).orElse(ProgramJavac.Outcome.NO_CLASS);
+        latestOutcome = javac.map(ProgramJavac::compile).orElse(ProgramJavac.Outcome.NO_CLASS);
         fieldNames = javac.map(ProgramJavac::fields).orElse(List.of());
         trialLines = javac.map(ProgramJavac::trialLines).orElseGet(parts::describeTrialLines);
         setUpLines = javac.map(ProgramJavac::setUpLines).orElse(List.of());
-        latest.compiled().ifPresent(this::install);
+        latestOutcome.compiled().ifPresent(this::install);
         Stream<ParsedInput> own = parts.ownDeclarations().stream()
                 .filter(each -> !each.isVariable() || fieldNames.containsAll(each.names()));
         version = new Version(
@@ -138,7 +138,10 @@ final class ShellProgram {
             }
         }
         return new ProgramJavac(
-                parts, GeneratedNames.simpleNameOfProgram(++versions), sources.compilerForProgram(), sources.imports());
+                parts,
+                GeneratedNames.simpleNameOfProgram(++versionCount),
+                sources.compilerForProgram(),
+                sources.imports());
     }
 
     private void install(ProgramClass compiled) {
@@ -154,22 +157,22 @@ final class ShellProgram {
         members.add(compiled.members(), compiled);
         compiled.members().forEach(each -> log.add(each.text(), new Result.Done(each.text())));
         compiled.rejections().forEach((part, rejection) -> log.add(part.text(), rejection));
-        pending.addAll(compiled.members());
-        pending.addAll(compiled.rejections().keySet());
-        pending.addAll(compiled.skippedParts());
+        pendingParts.addAll(compiled.members());
+        pendingParts.addAll(compiled.rejections().keySet());
+        pendingParts.addAll(compiled.skippedParts());
     }
 
     private Stream<Part> currentMembers() {
-        return latest.compiled().stream().flatMap(each -> each.members().stream());
+        return latestOutcome.compiled().stream().flatMap(each -> each.members().stream());
     }
 
     boolean isClass() {
-        return latest.compiled().isPresent();
+        return latestOutcome.compiled().isPresent();
     }
 
     /** javac's errors for the program's class. Empty unless the program runs as snippets because javac rejected the class. */
     List<Result.Rejected> refusals() {
-        return latest.refusals();
+        return latestOutcome.refusals();
     }
 
     /** True for a field, false for the variable of a trial line, and empty if the program has no such variable. */
@@ -179,8 +182,8 @@ final class ShellProgram {
         return Optional.of(fieldNames.contains(variable)).filter(isField -> isField || isTrialLine);
     }
 
-    /** Whether {@link #take} would return a result for that snippet. */
-    boolean has(String snippet) {
+    /** Whether {@link #takeResult} would return a result for that snippet. */
+    boolean hasResultFor(String snippet) {
         return find(snippet).isPresent();
     }
 
@@ -188,29 +191,31 @@ final class ShellProgram {
     private Optional<Part> find(String snippet) {
         return currentMembers()
                 .filter(each -> each.hasText(snippet))
-                .filter(each -> pending.contains(each)
+                .filter(each -> pendingParts.contains(each)
                         || (members.contains(each) && !each.input().isVariable() && !each.isStatement()))
                 .findFirst()
-                .or(() -> pending.stream().filter(each -> each.hasText(snippet)).findAny());
+                .or(() -> pendingParts.stream()
+                        .filter(each -> each.hasText(snippet))
+                        .findAny());
     }
 
     /**
      * The result of a snippet that belongs to the program's class. Empty if JShell must evaluate the snippet.
      *
-     * @param whole the whole input, to which the positions of problems refer
-     * @param offset where the snippet begins in {@code whole}
+     * @param wholeInput the whole input, to which the positions of problems refer
+     * @param offset where the snippet begins in {@code wholeInput}
      */
-    Optional<Result> take(String snippet, String whole, int offset) {
+    Optional<Result> takeResult(String snippet, String wholeInput, int offset) {
         return find(snippet).map(part -> {
-            ProgramClass compiled = latest.compiled().orElseThrow();
-            pending.remove(part);
+            ProgramClass compiled = latestOutcome.compiled().orElseThrow();
+            pendingParts.remove(part);
             Result.Rejected rejection = compiled.rejections().get(part);
             if (rejection != null) {
                 int start = offset + snippet.length() - snippet.stripLeading().length();
                 return new Result.Rejected(
                         part.text(),
                         rejection.problems().stream()
-                                .map(each -> each.movedTo(whole, start + each.from()))
+                                .map(each -> each.movedTo(wholeInput, start + each.from()))
                                 .toList(),
                         Optional.empty());
             }
@@ -229,7 +234,7 @@ final class ShellProgram {
      * @param declarations the learner's declarations, with JShell's errors for those that could not be parsed
      */
     Optional<Result> errorThatPrevents(String call, List<CallTarget> declarations) {
-        return latest.compiled().stream()
+        return latestOutcome.compiled().stream()
                 .flatMap(compiled -> compiled.brokenPartsNeededBy(call).stream()
                         .flatMap(part -> Optional.<Result>ofNullable(
                                 compiled.rejections().get(part))
@@ -252,7 +257,7 @@ final class ShellProgram {
         List<Variable> fields = new ArrayList<>();
         boolean hasFailed = false;
         for (Part part : currentMembers().filter(members::contains).toList()) {
-            ProgramClass compiled = latest.compiled().orElseThrow();
+            ProgramClass compiled = latestOutcome.compiled().orElseThrow();
             for (Map.Entry<String, String> field : compiled.fieldsOf(part).entrySet()) {
                 Optional<String> value = hasFailed ? Optional.empty() : valueOf(compiled, field.getKey());
                 hasFailed = value.isEmpty();
@@ -273,11 +278,12 @@ final class ShellProgram {
     }
 
     Optional<SnippetLine> line(String className, int line) {
-        return latest.compiled().flatMap(each -> each.line(className, line));
+        return latestOutcome.compiled().flatMap(each -> each.line(className, line));
     }
 
     List<Result.Rejected> errorsIn(int release) {
-        return latest.compiled()
+        return latestOutcome
+                .compiled()
                 .map(each -> each.errorsIn(sources.compilerForProgram().checking(release)))
                 .orElse(List.of());
     }
@@ -289,13 +295,13 @@ final class ShellProgram {
     /** Removes the replaced classes. Returns the helpers that were members of those classes, and that the latest version does not use. */
     List<ParsedInput> removeReplacedClasses() {
         List<ParsedInput> helpers =
-                members.removeReplacedClasses(latest.compiled().map(ProgramClass::name));
+                members.removeReplacedClasses(latestOutcome.compiled().map(ProgramClass::name));
         sources.retainProgramClasses(members.classNames());
         return helpers;
     }
 
     /** Notes that name the initializer which threw the exception with this stack trace. Empty if no initializer threw it. */
-    List<String> failedInitializer(List<StackTraceElement> stack) {
+    List<String> notesOnFailedInitializer(List<StackTraceElement> stack) {
         return stack.stream()
                 .filter(GeneratedNames::isInitializer)
                 .findFirst()
@@ -313,11 +319,11 @@ final class ShellProgram {
 
     /** Forgets the current program. Its members stay, as helpers for other programs. */
     void unload() {
-        latest = ProgramJavac.Outcome.NO_CLASS;
+        latestOutcome = ProgramJavac.Outcome.NO_CLASS;
         fieldNames = List.of();
         trialLines = List.of();
         setUpLines = List.of();
-        pending.clear();
+        pendingParts.clear();
     }
 
     /** Forgets the program and all members. Call it only on a shell that has run nothing. */

@@ -37,26 +37,30 @@ final class Signatures {
         }
 
         String header() {
-            String thrown =
-                    tree.getThrows().isEmpty() ? "" : " %s %s".formatted("throws", commas(tree.getThrows().stream()));
-            return "%s %s(%s)%s".formatted(tree.getReturnType(), name(), commas(tree.getParameters().stream()), thrown);
+            String thrown = tree.getThrows().isEmpty()
+                    ? ""
+                    : " %s %s".formatted("throws", joinWithCommas(tree.getThrows().stream()));
+            return "%s %s(%s)%s"
+                    .formatted(tree.getReturnType(), name(), joinWithCommas(tree.getParameters().stream()), thrown);
         }
     }
 
     /** An error for each required starter method that cannot be called. The shell must have the program loaded without errors. */
-    static List<CompileProblem> errors(Shell shell, ProgramText program, ProgramText starter, List<String> required) {
-        List<Method> given = methods(starter);
-        List<String> givenNames = given.stream().map(Method::name).toList();
-        return given.stream()
+    static List<CompileProblem> errors(
+            Shell shell, ProgramText program, ProgramText starter, List<String> requiredMethods) {
+        List<Method> starterMethods = methods(starter);
+        List<String> starterNames = starterMethods.stream().map(Method::name).toList();
+        return starterMethods.stream()
                 // Skip overloaded methods, because only the check knows which overload it calls.
-                .filter(each -> required.contains(each.name()) && Collections.frequency(givenNames, each.name()) == 1)
+                .filter(each ->
+                        requiredMethods.contains(each.name()) && Collections.frequency(starterNames, each.name()) == 1)
                 .filter(each -> !isCallable(shell, each))
-                .map(each -> error(each, program, givenNames))
+                .map(each -> error(each, program, starterNames))
                 .toList();
     }
 
     private static boolean isCallable(Shell shell, Method wanted) {
-        String arguments = commas(wanted.tree().getParameters().stream().map(Signatures::argument));
+        String arguments = joinWithCommas(wanted.tree().getParameters().stream().map(Signatures::argument));
         try {
             shell.capture("{%s(%s);}".formatted(wanted.name(), arguments));
             return true;
@@ -71,7 +75,7 @@ final class Signatures {
         return ARGUMENTS.getOrDefault(type.toString(), type instanceof PrimitiveTypeTree ? "(" + type + ")0" : "null");
     }
 
-    private static CompileProblem error(Method wanted, ProgramText program, List<String> givenNames) {
+    private static CompileProblem error(Method wanted, ProgramText program, List<String> starterNames) {
         Map<String, CompileProblem> places = new HashMap<>();
         methods(program).forEach(each -> places.put(each.name(), each.place()));
         CompileProblem named = places.get(wanted.name());
@@ -86,7 +90,7 @@ final class Signatures {
                                             repair,
                                             "It must not be private. Unless it is static, its class needs a constructor without parameters."));
         }
-        givenNames.forEach(places::remove);
+        starterNames.forEach(places::remove);
         String missing = Texts.of("the check calls {0}, but there is no method of that name", wanted.name());
         int end = program.text().length();
         return Nearest.of(wanted.name(), places.keySet()).stream()
@@ -117,7 +121,7 @@ final class Signatures {
         return methods;
     }
 
-    private static String commas(Stream<?> items) {
+    private static String joinWithCommas(Stream<?> items) {
         return items.map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

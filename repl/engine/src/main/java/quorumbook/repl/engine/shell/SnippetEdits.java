@@ -24,7 +24,7 @@ final class SnippetEdits {
 
     private final String snippet;
     private final ParsedMembers parsed;
-    private final Map<Integer, Edit> lastFirst = new TreeMap<>(Comparator.reverseOrder());
+    private final Map<Integer, Edit> editsLastFirst = new TreeMap<>(Comparator.reverseOrder());
 
     private record Edit(int length, String text) {}
 
@@ -43,29 +43,29 @@ final class SnippetEdits {
     }
 
     /** Comments out the modifiers that match the regular expression {@code keywords}. */
-    void hide(ModifiersTree modifiers, String keywords) {
-        hide(parsed.start(modifiers), parsed.end(modifiers), "\\b(?:" + keywords + ")\\b");
+    void commentOut(ModifiersTree modifiers, String keywords) {
+        commentOut(parsed.start(modifiers), parsed.end(modifiers), "\\b(?:" + keywords + ")\\b");
     }
 
-    void hidePermitsClause(ClassTree type) {
+    void commentOutPermitsClause(ClassTree type) {
         List<? extends Tree> permitted = type.getPermitsClause();
         if (!permitted.isEmpty()) {
             int keyword = new JavaWords(snippet).code().lastIndexOf("permits", parsed.start(permitted.get(0)) - 1);
-            hide(keyword, parsed.end(permitted.get(permitted.size() - 1)), "\\S+");
+            commentOut(keyword, parsed.end(permitted.get(permitted.size() - 1)), "\\S+");
         }
     }
 
     /** Comments out the matching tokens in this range. The offsets are negative for a syntax tree that has no source text. */
-    private void hide(int from, int to, String tokens) {
+    private void commentOut(int from, int to, String tokens) {
         String code = new JavaWords(snippet.substring(0, Math.max(0, to))).code();
         for (MatchResult found : Pattern.compile(tokens).matcher(code).results().toList()) {
             if (found.start() >= from && snippet.startsWith(found.group(), found.start())) {
-                add(found.start(), new Edit(found.group().length(), hidden(found.group())));
+                add(found.start(), new Edit(found.group().length(), commentedOut(found.group())));
             }
         }
     }
 
-    static String hidden(String token) {
+    static String commentedOut(String token) {
         return "/*$" + token + "$*/";
     }
 
@@ -78,13 +78,13 @@ final class SnippetEdits {
     }
 
     private void add(int offset, Edit edit) {
-        lastFirst.merge(
+        editsLastFirst.merge(
                 offset, edit, (one, other) -> new Edit(one.length() + other.length(), one.text() + other.text()));
     }
 
     String result() {
         StringBuilder result = new StringBuilder(snippet);
-        lastFirst.forEach((offset, edit) -> result.replace(offset, offset + edit.length(), edit.text()));
+        editsLastFirst.forEach((offset, edit) -> result.replace(offset, offset + edit.length(), edit.text()));
         return result.toString();
     }
 
@@ -101,16 +101,17 @@ final class SnippetEdits {
                 .map(ClassTree::getModifiers)
                 .or(() -> edits.declaration(MethodTree.class).map(MethodTree::getModifiers))
                 .filter(modifiers -> !modifiers.getAnnotations().isEmpty())
-                .ifPresent(modifiers -> edits.hide(modifiers, "public|protected|private|static"));
+                .ifPresent(modifiers -> edits.commentOut(modifiers, "public|protected|private|static"));
         return edits.result();
     }
 
     /** The snippet as the learner wrote it. */
-    static String written(String edited) {
+    static String originalSource(String edited) {
         return CHANGE.matcher(edited).replaceAll(change -> change.group(1) == null ? "" : "$1");
     }
 
-    static int writtenOffset(String edited, int offset) {
-        return written(edited.substring(0, Math.min(offset, edited.length()))).length();
+    static int originalOffset(String edited, int offset) {
+        return originalSource(edited.substring(0, Math.min(offset, edited.length())))
+                .length();
     }
 }

@@ -55,12 +55,12 @@ final class SnippetEvaluator {
     }
 
     /** See {@link Shell#evaluate}. */
-    Optional<Result> evaluate(String snippet, String whole, int offset) {
+    Optional<Result> evaluate(String snippet, String wholeInput, int offset) {
         Optional<Result> result = code.log()
                 .refuseMain(snippet, code::texts)
-                .or(() -> sealedTypes.refuseUnlisted(snippet, whole, offset))
-                .or(() -> evaluateAsJavacWould(snippet, whole, offset));
-        result.ifPresent(code::note);
+                .or(() -> sealedTypes.refuseUnlisted(snippet, wholeInput, offset))
+                .or(() -> evaluateAsJavacWould(snippet, wholeInput, offset));
+        result.ifPresent(code::recordResult);
         return result;
     }
 
@@ -69,10 +69,10 @@ final class SnippetEvaluator {
                 SynchronizedMethods.rewritten(overloads.rewritten(sealedTypes.rewritten(snippet))));
     }
 
-    private Optional<Result> evaluateAsJavacWould(String snippet, String whole, int offset) {
+    private Optional<Result> evaluateAsJavacWould(String snippet, String wholeInput, int offset) {
         sealedTypes.parentsToOpen(snippet).forEach(parent -> evaluateEdited(parent, parent, 0));
         overloads.link(snippet, waiting.snippets()).forEach(this::declareLinked);
-        Optional<Result> result = editAndEvaluate(snippet, whole, offset);
+        Optional<Result> result = editAndEvaluate(snippet, wholeInput, offset);
         if (!(result.orElse(null) instanceof Result.Rejected rejected)) {
             return result;
         }
@@ -81,23 +81,23 @@ final class SnippetEvaluator {
                 .distinct()
                 .toList();
         imports.forEach(preload);
-        Optional<String> again = imports.isEmpty()
+        Optional<String> snippetToRetry = imports.isEmpty()
                 ? sealedTypes.withDefaultCases(snippet, rejected.problems(), offset)
                 : Optional.of(snippet);
-        return again.isEmpty() ? result : editAndEvaluate(again.get(), whole, offset);
+        return snippetToRetry.isEmpty() ? result : editAndEvaluate(snippetToRetry.get(), wholeInput, offset);
     }
 
-    private Optional<Result> editAndEvaluate(String snippet, String whole, int offset) {
+    private Optional<Result> editAndEvaluate(String snippet, String wholeInput, int offset) {
         return VarDeclarations.withTypeWrittenOut(snippet, shell)
-                .flatMap(typed -> evaluateEdited(typed, whole, offset))
+                .flatMap(typed -> evaluateEdited(typed, wholeInput, offset))
                 // The written-out type may be ambiguous, as two imports may have a class of that simple name. Then the
                 // "var" is kept.
                 .filter(result -> !(result instanceof Result.Rejected))
-                .or(() -> evaluateEdited(edited(snippet), whole, offset));
+                .or(() -> evaluateEdited(edited(snippet), wholeInput, offset));
     }
 
     private void declareLinked(Snippet overload) {
-        String written = SnippetEdits.written(overload.source());
+        String written = SnippetEdits.originalSource(overload.source());
         if (LocalShell.isPreloaded(overload)) {
             preload.accept(written);
         } else {
@@ -105,25 +105,26 @@ final class SnippetEvaluator {
         }
     }
 
-    private Optional<Result> evaluateEdited(String snippetSource, String whole, int offset) {
+    private Optional<Result> evaluateEdited(String snippetSource, String wholeInput, int offset) {
         List<byte[]> invoked = new ArrayList<>();
         control.observeInvocations(invoked::add);
         List<SnippetEvent> events = overloads.eval(snippetSource);
         initializers.save(events, invoked);
         // The other events are about snippets that changed because of this one.
-        Optional<SnippetEvent> own =
+        Optional<SnippetEvent> ownEvent =
                 events.stream().filter(event -> event.causeSnippet() == null).findFirst();
-        Optional<Result> waits =
-                own.flatMap(event -> waiting.update(event.snippet())).map(results::waiting);
+        Optional<Result> waitingResult =
+                ownEvent.flatMap(event -> waiting.update(event.snippet())).map(results::waitingResult);
         needsRetry |= waiting.mayBeResolvedBy(events);
-        Optional<Result> result = waits.or(() -> own.map(event -> results.of(event, events, whole, offset)));
+        Optional<Result> result =
+                waitingResult.or(() -> ownEvent.map(event -> results.of(event, events, wholeInput, offset)));
         if (result.orElse(null) instanceof Result.Rejected rejected) {
             boolean mayWorkNow = waiting.suspendOverloadsThatCaused(rejected);
-            ResultMapper.overwritten(events).forEach(this::declareAgain);
+            ResultMapper.overwrittenSnippets(events).forEach(this::declareAgain);
             if (mayWorkNow) {
-                return evaluateEdited(snippetSource, whole, offset);
+                return evaluateEdited(snippetSource, wholeInput, offset);
             }
-        } else if (own.isPresent() && own.get().snippet() instanceof TypeDeclSnippet type) {
+        } else if (ownEvent.isPresent() && ownEvent.get().snippet() instanceof TypeDeclSnippet type) {
             code.sources().remove(type.name());
         }
         return result.map(advice::explain).map(code::withUnusableDeclarationNamed);
@@ -152,7 +153,7 @@ final class SnippetEvaluator {
 
     private void retry(List<Result> errors) {
         // An overload can also become incomplete when a declaration that it uses changes.
-        overloads.ofLearner().forEach(waiting::update);
+        overloads.linkedLearnerMethods().forEach(waiting::update);
         retryUntilNoneIsAccepted(errors);
         List<WaitingDeclarations.Waiting> cycle = waiting.cycle();
         if (!cycle.isEmpty()) {
@@ -193,7 +194,7 @@ final class SnippetEvaluator {
     }
 
     private Optional<Result> evaluateAgain(String edited) {
-        String written = SnippetEdits.written(edited);
+        String written = SnippetEdits.originalSource(edited);
         return evaluate(written, written, 0);
     }
 }

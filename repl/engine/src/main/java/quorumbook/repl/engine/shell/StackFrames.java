@@ -16,14 +16,15 @@ final class StackFrames {
         for (StackTraceElement each : thrown.getStackTrace()) {
             boolean isInProgram = each.getClassName().startsWith(GeneratedNames.PROGRAM_PREFIX);
             // The methods that Quorumbook generates for a program have no line numbers.
-            boolean isOurs = each.getClassName().startsWith(AGENT_PACKAGE) || (isInProgram && each.getLineNumber() < 0);
+            boolean isQuorumbookFrame =
+                    each.getClassName().startsWith(AGENT_PACKAGE) || (isInProgram && each.getLineNumber() < 0);
             if (GeneratedNames.isInitializer(each)) {
                 // The frames below an initializer only show how we create the program's instance.
-                frames.add("at " + place(each));
+                frames.add("at " + location(each));
                 break;
             }
-            if (!isOurs) {
-                frames.add("at " + method(each) + place(each));
+            if (!isQuorumbookFrame) {
+                frames.add("at " + method(each) + location(each));
             }
         }
         return frames;
@@ -39,7 +40,7 @@ final class StackFrames {
                 + (frame.getMethodName().isEmpty() ? "" : frame.getMethodName() + " ");
     }
 
-    private static String place(StackTraceElement frame) {
+    private static String location(StackTraceElement frame) {
         String file = Optional.ofNullable(frame.getFileName()).orElse("Unknown Source");
         return "(" + file + (frame.getLineNumber() >= 0 ? ":" + frame.getLineNumber() : "") + ")";
     }

@@ -25,7 +25,7 @@ final class SynchronizedMethods {
                 .filter(method -> method.getBody() != null
                         && method.getModifiers().getFlags().contains(Modifier.SYNCHRONIZED))
                 .ifPresent(method -> {
-                    edits.hide(method.getModifiers(), KEYWORD);
+                    edits.commentOut(method.getModifiers(), KEYWORD);
                     edits.insert(edits.parsed().start(method.getBody()), ENTER);
                     edits.insert(edits.parsed().end(method.getBody()), "}");
                 });

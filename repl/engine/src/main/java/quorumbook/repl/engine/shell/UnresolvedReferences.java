@@ -34,7 +34,7 @@ record UnresolvedReferences(JShell shell) {
             return describe(snippet, missing);
         }
         List<CompileProblem> errors =
-                new ResultMapper(shell, this).problems(snippet, SnippetEdits.written(snippet.source()), 0);
+                new ResultMapper(shell, this).problems(snippet, SnippetEdits.originalSource(snippet.source()), 0);
         return Texts.of("{0} no longer compiles: {1}", snippet.name(), CompileProblem.firstErrorOnOneLine(errors));
     }
 

@@ -27,7 +27,7 @@ final class VarDeclarations {
                         snippet.substring(parsed.start(type), parsed.end(type)).equals("var"))
                 .flatMap(type -> inferredType(snippet, shell)
                         .map(name -> snippet.substring(0, parsed.start(type))
-                                + SnippetEdits.hidden("var")
+                                + SnippetEdits.commentedOut("var")
                                 + SnippetEdits.inserted(name)
                                 + snippet.substring(parsed.end(type))));
     }

@@ -89,7 +89,7 @@ final class WaitingDeclarations {
             String message = error.getMessage(Locale.ROOT);
             Matcher type = NAME_TAKEN_FOR_A_PACKAGE.matcher(message);
             Matcher symbol = SYMBOL.matcher(message);
-            Optional<String> overload = overloads.awaitedBy(snippet, error);
+            Optional<String> overload = overloads.overloadAwaitedBy(snippet, error);
             if (error.getCode().equals("compiler.err.doesnt.exist") && type.lookingAt()) {
                 missing.add((Character.isUpperCase(type.group(1).charAt(0)) ? "class " : "variable ") + type.group(1));
                 mustWaitOutsideJShell = true;
@@ -123,7 +123,7 @@ final class WaitingDeclarations {
                 .noneMatch(each -> each.code().equals("static.imp.only.classes.and.interfaces"))) {
             return false;
         }
-        List<MethodSnippet> linked = overloads.ofLearner();
+        List<MethodSnippet> linked = overloads.linkedLearnerMethods();
         linked.forEach(each -> add(new Waiting(each, List.of())));
         return !linked.isEmpty();
     }
@@ -141,17 +141,17 @@ final class WaitingDeclarations {
     }
 
     /** Whether the error is at a call of an overload that waits because of an error of its own. */
-    boolean isFollowUp(Snippet caller, Diag error) {
+    boolean isFollowUpError(Snippet caller, Diag error) {
         String awaited = caller instanceof DeclarationSnippet declaration
-                ? overloads.awaitedBy(declaration, error).orElse("")
+                ? overloads.overloadAwaitedBy(declaration, error).orElse("")
                 : "";
         return all().stream()
-                .anyMatch(each ->
-                        awaited.startsWith("method " + each.snippet().name() + "(") && !needsOnlyWaitingOnes(each));
+                .anyMatch(each -> awaited.startsWith("method " + each.snippet().name() + "(")
+                        && !needsOnlyWaitingDeclarations(each));
     }
 
-    boolean needsOnlyWaitingOnes(Waiting one) {
-        return one.needsOnly(snippets().map(DeclarationSnippet::name).toList());
+    boolean needsOnlyWaitingDeclarations(Waiting declaration) {
+        return declaration.needsOnly(snippets().map(DeclarationSnippet::name).toList());
     }
 
     void remove(String name) {
@@ -176,7 +176,7 @@ final class WaitingDeclarations {
                 .filter(type -> shell.status(type) == Snippet.Status.RECOVERABLE_NOT_DEFINED)
                 .map(type ->
                         new Waiting(type, shell.unresolvedDependencies(type).toList()))
-                .filter(this::needsOnlyWaitingOnes)
+                .filter(this::needsOnlyWaitingDeclarations)
                 .toList();
     }
 

@@ -190,7 +190,7 @@ public final class LearnerJava implements AutoCloseable {
     public boolean drop(String name) {
         return locked(() -> {
             compiled.clear();
-            boolean dropped = shell.dropOwn(name);
+            boolean dropped = shell.dropLearnerDefinitions(name);
             if (dropped) {
                 preloader.declareAgain(name);
             }

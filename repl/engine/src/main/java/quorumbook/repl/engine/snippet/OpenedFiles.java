@@ -68,7 +68,7 @@ public final class OpenedFiles {
 
     /** A problem of that snippet, with its file and line if the snippet is from a file. */
     public CompileProblem locate(String snippet, CompileProblem problem) {
-        String source = Shell.written(snippet);
+        String source = Shell.originalSource(snippet);
         List<String> lines = source.lines().map(String::strip).toList();
         // A problem's line number is relative to its whole input, which may have other snippets before this snippet.
         int index = problem.file().isEmpty()

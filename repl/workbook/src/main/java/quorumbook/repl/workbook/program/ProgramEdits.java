@@ -204,7 +204,7 @@ public final class ProgramEdits {
     private static Map<ParsedInput, Boolean> snippetsOf(ParsedInput input, Evaluation evaluation) {
         Map<ParsedInput, Boolean> snippets = new LinkedHashMap<>();
         for (Result result : evaluation.results()) {
-            String snippet = Shell.written(result.source()).strip();
+            String snippet = Shell.originalSource(result.source()).strip();
             // Skip results whose source is not in this input. They belong to earlier declarations that this input has
             // resolved.
             if (!snippet.isEmpty() && LessonDefinitions.isWrittenIn(input.text(), snippet)) {
