@@ -204,7 +204,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** The CPU time that the learner's running JVMs have used so far, as far as the operating system reports it. */
     public Duration cpu() {
-        return programs.cpuOfWorkers().plus(java.map(LearnerJava::cpu).orElse(Duration.ZERO));
+        return programs.cpuOfWorkers().plus(java.map(LearnerJava::cpuTime).orElse(Duration.ZERO));
     }
 
     /** Starts JVMs in advance for that many workers. At the prompt, starts twice as many, for the run that confirms a failure. */

@@ -31,13 +31,13 @@ public record CompiledCall(
     /** The commands that give a predefined variable its value. They run once in each JVM. */
     public record Opening(String variable, List<byte[]> loads, List<byte[]> invocations) {}
 
-    /** Compiles a call. It reuses the openings of {@code earlier}, which must be calls of the same definitions. */
+    /** Compiles a call. It reuses the openings of {@code earlierCalls}, which must be calls of the same definitions. */
     static CompiledCall of(
             Shell shell,
             SnippetJvm jvm,
-            List<PredefinedVariable> mentioned,
+            List<PredefinedVariable> mentionedVariables,
             String call,
-            Collection<CompiledCall> earlier)
+            Collection<CompiledCall> earlierCalls)
             throws NotRunnableException {
         CapturedCommands called = shell.capture(call);
         Optional<String> unfinished = shell.describeUnusableMethod(call);
@@ -46,12 +46,12 @@ public record CompiledCall(
         }
         List<byte[]> definitions = new ArrayList<>();
         List<Opening> openings = new ArrayList<>();
-        for (PredefinedVariable each : mentioned) {
-            Optional<Opening> known = earlier.stream()
+        for (PredefinedVariable each : mentionedVariables) {
+            Optional<Opening> earlierOpening = earlierCalls.stream()
                     .flatMap(other -> other.openings.stream())
                     .filter(other -> other.variable.equals(each.name()))
                     .findAny();
-            Opening opening = known.isPresent() ? known.get() : open(shell, each);
+            Opening opening = earlierOpening.isPresent() ? earlierOpening.get() : open(shell, each);
             definitions.addAll(opening.loads());
             openings.add(opening);
         }

@@ -19,7 +19,7 @@ final class EvaluationStopper implements AutoCloseable {
     private static final long RESEND_MILLIS = 100;
 
     private final SnippetJvm jvm;
-    private final ScheduledThreadPoolExecutor clock = DaemonThreads.scheduler("learner-clock", 2);
+    private final ScheduledThreadPoolExecutor scheduler = DaemonThreads.scheduler("learner-clock", 2);
 
     EvaluationStopper(SnippetJvm jvm) {
         this.jvm = jvm;
@@ -27,7 +27,8 @@ final class EvaluationStopper implements AutoCloseable {
 
     /** Stops the evaluation after the time limit, unless the returned future is cancelled. */
     Future<?> stopAfter(Duration limit, RunningEvaluation run) {
-        return clock.schedule(() -> requestStop(run, Result.Cause.TIME_LIMIT), limit.toMillis(), TimeUnit.MILLISECONDS);
+        return scheduler.schedule(
+                () -> requestStop(run, Result.Cause.TIME_LIMIT), limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Starts to stop the evaluation, and returns without waiting. */
@@ -35,9 +36,10 @@ final class EvaluationStopper implements AutoCloseable {
         if (run.requestStop(cause)) {
             Duration grace = jvm.stopEndsProgram() ? PROGRAM_GRACE : GRACE;
             // The kill is a separate task, because sending a stop request blocks if the JVM no longer reads its input.
-            Future<?> end = clock.schedule(() -> killUnlessFinished(run), grace.toMillis(), TimeUnit.MILLISECONDS);
-            run.whenFinished(() -> end.cancel(false));
-            clock.execute(() -> sendStop(run));
+            Future<?> scheduledKill =
+                    scheduler.schedule(() -> killUnlessFinished(run), grace.toMillis(), TimeUnit.MILLISECONDS);
+            run.whenFinished(() -> scheduledKill.cancel(false));
+            scheduler.execute(() -> sendStop(run));
         }
     }
 
@@ -51,12 +53,12 @@ final class EvaluationStopper implements AutoCloseable {
     private void sendStop(RunningEvaluation run) {
         if (!run.isFinished()) {
             jvm.stop();
-            Future<?> unused = clock.schedule(() -> sendStop(run), RESEND_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> unused = scheduler.schedule(() -> sendStop(run), RESEND_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     @Override
     public void close() {
-        clock.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -11,20 +11,20 @@ import quorumbook.repl.engine.shell.Shell;
 import quorumbook.repl.input.JavaSources;
 
 /** Passes one input to the shell, snippet by snippet, and adds advice to the results. Callers must hold the shell's lock. */
-record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> running) {
+record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> runningCode) {
     Evaluation evaluate(String source, RunningEvaluation run) {
         Optional<Result> lostValues = shell.state().flatMap(state -> state.noteOnLostValues(source));
         List<Result> results = evaluateAll(source, run);
-        running.ifPresent(RunningCode::announceResetVariables);
+        runningCode.ifPresent(RunningCode::announceResetVariables);
         return new Evaluation(
                 Stream.concat(results.stream(), lostValues.stream()).toList());
     }
 
     private List<Result> evaluateAll(String source, RunningEvaluation run) {
 
-        Optional<Result> unprepared = preloader.prepare(source);
-        if (unprepared.isPresent()) {
-            return List.of(abortedOr(unprepared.get(), source, run));
+        Optional<Result> preparationFailure = preloader.prepare(source);
+        if (preparationFailure.isPresent()) {
+            return List.of(abortedOr(preparationFailure.get(), source, run));
         }
         // A change of the cluster, or an input that was rejected, may have affected earlier declarations.
         shell.retryWaiting();
@@ -46,7 +46,8 @@ record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> ru
             results.addAll(shell.retryWaiting());
 
             if (results.get(0).succeeded()) {
-                running.ifPresent(each -> each.endEarlierVersionOf(files.files().get(0)));
+                runningCode.ifPresent(
+                        each -> each.endEarlierVersionOf(files.files().get(0)));
             }
         }
         return results;
@@ -63,7 +64,7 @@ record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> ru
             Optional<Result> result =
                     shell.evaluate(snippet, source, offset).map(each -> abortedOr(each, snippet, run));
             if (result.isEmpty() && run.stopRequest().isPresent()) {
-                result = Optional.of(run.aborted(snippet.strip()));
+                result = Optional.of(run.abortedResult(snippet.strip()));
             }
             result.ifPresent(results::add);
             if (result.filter(each -> each instanceof Result.Declared
@@ -82,6 +83,6 @@ record InputEvaluator(Shell shell, Preloader preloader, Optional<RunningCode> ru
     }
 
     private static Result abortedOr(Result result, String source, RunningEvaluation run) {
-        return run.wasAborted() ? run.aborted(source.strip()) : result;
+        return run.wasAborted() ? run.abortedResult(source.strip()) : result;
     }
 }

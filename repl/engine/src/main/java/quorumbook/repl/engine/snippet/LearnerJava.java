@@ -45,7 +45,7 @@ import quorumbook.repl.input.JavaWords;
  * {@link #interrupt} never waits.
  */
 public final class LearnerJava implements AutoCloseable {
-    private static final long COMPLETION_MILLIS = 400;
+    private static final long COMPLETION_LOCK_WAIT_MILLIS = 400;
 
     /** Reading a field may run the program's initializers, and an initializer may never return. */
     private static final Duration VALUES_TIMEOUT = Duration.ofSeconds(20);
@@ -60,13 +60,13 @@ public final class LearnerJava implements AutoCloseable {
     private final Preloader preloader;
     private final Optional<RunningCode> runningCode;
     /** Calls that were compiled since the learner's last snippet. */
-    private final Map<String, CompiledCall> compiled = new HashMap<>();
+    private final Map<String, CompiledCall> compiledCalls = new HashMap<>();
 
-    private final Set<String> calledByTrials = new HashSet<>();
+    private final Set<String> namesCalledByTrials = new HashSet<>();
     private boolean closed;
 
     private volatile boolean mayHaveCompileErrors;
-    private volatile Optional<RunningEvaluation> current = Optional.empty();
+    private volatile Optional<RunningEvaluation> currentEvaluation = Optional.empty();
 
     LearnerJava(LearnerSettings settings, SnippetJvm jvm) {
         this(settings, jvm, link -> Shell.open(link, settings.spec().joinedClassPath(), List.of()));
@@ -76,8 +76,8 @@ public final class LearnerJava implements AutoCloseable {
         this.settings = settings;
         this.jvm = jvm;
         this.stopper = new EvaluationStopper(jvm);
-        this.shell = openShell.apply(new SnippetJvmLink(jvm, () -> current));
-        this.preloader = new Preloader(jvm, shell, () -> current, compiled::clear);
+        this.shell = openShell.apply(new SnippetJvmLink(jvm, () -> currentEvaluation));
+        this.preloader = new Preloader(jvm, shell, () -> currentEvaluation, compiledCalls::clear);
         this.runningCode = shell.state().map(state -> new RunningCode(jvm, state));
     }
 
@@ -113,8 +113,8 @@ public final class LearnerJava implements AutoCloseable {
 
     /** Evaluates each snippet of the source in turn, up to the first that does not succeed. */
     public Evaluation evaluate(String source) {
-        return stoppable(settings.snippetLimit(), run -> {
-            compiled.clear();
+        return runStoppable(settings.snippetLimit(), run -> {
+            compiledCalls.clear();
             Evaluation evaluation = new InputEvaluator(shell, preloader, runningCode).evaluate(source, run);
             mayHaveCompileErrors |= !evaluation.isFullyCompiled();
             return evaluation;
@@ -123,8 +123,8 @@ public final class LearnerJava implements AutoCloseable {
 
     /** See {@link Shell#declareProgram}. */
     public DeclaredProgram declareProgram(ProgramDraft program) {
-        return stoppable(settings.snippetLimit(), run -> {
-            compiled.clear();
+        return runStoppable(settings.snippetLimit(), run -> {
+            compiledCalls.clear();
             preloader.declare(program.text());
             DeclaredProgram declared = shell.declareProgram(program);
             runningCode.ifPresent(RunningCode::endEarlierVersion);
@@ -135,10 +135,10 @@ public final class LearnerJava implements AutoCloseable {
     }
 
     /** Runs work that {@link #interrupt} or the time limit can stop. */
-    private <T> T stoppable(Optional<Duration> timeLimit, Function<RunningEvaluation, T> work) {
+    private <T> T runStoppable(Optional<Duration> timeLimit, Function<RunningEvaluation, T> work) {
         return locked(() -> {
             RunningEvaluation run = new RunningEvaluation();
-            current = Optional.of(run);
+            currentEvaluation = Optional.of(run);
             if (lock.hasDeferredInterrupt()) {
                 stopper.requestStop(run, Result.Cause.INTERRUPTED);
             }
@@ -146,7 +146,7 @@ public final class LearnerJava implements AutoCloseable {
             try {
                 return work.apply(run);
             } finally {
-                current = Optional.empty();
+                currentEvaluation = Optional.empty();
                 run.finish();
                 if (run.jvmExit().isPresent()) {
                     // Start a new JVM at once, so that it is ready when the next line is typed.
@@ -167,20 +167,20 @@ public final class LearnerJava implements AutoCloseable {
         try {
             preloader.declare(call);
             shell.retryWaiting();
-            new JavaWords(call).names().forEach(calledByTrials::add);
-            Optional<CompiledCall> known = Optional.ofNullable(compiled.get(call));
-            if (known.isPresent()) {
-                return known.get();
+            new JavaWords(call).names().forEach(namesCalledByTrials::add);
+            Optional<CompiledCall> cachedCall = Optional.ofNullable(compiledCalls.get(call));
+            if (cachedCall.isPresent()) {
+                return cachedCall.get();
             }
-            if (shell.compileError(call).orElse(null) instanceof Result.Rejected broken) {
-                throw new NotRunnableException(files.describe(broken));
+            if (shell.compileError(call).orElse(null) instanceof Result.Rejected rejection) {
+                throw new NotRunnableException(files.describe(rejection));
             }
             List<String> all =
                     Stream.concat(shell.snippets().stream(), Stream.of(call)).toList();
             List<PredefinedVariable> mentioned = preloader.mentionedIn(all);
-            CompiledCall made = CompiledCall.of(shell, jvm, mentioned, call, compiled.values());
-            compiled.put(call, made);
-            return made;
+            CompiledCall compiledCall = CompiledCall.of(shell, jvm, mentioned, call, compiledCalls.values());
+            compiledCalls.put(call, compiledCall);
+            return compiledCall;
         } finally {
             lock.unlock();
         }
@@ -189,7 +189,7 @@ public final class LearnerJava implements AutoCloseable {
     /** Removes the learner's definitions of that name, and returns whether there were any. */
     public boolean drop(String name) {
         return locked(() -> {
-            compiled.clear();
+            compiledCalls.clear();
             boolean dropped = shell.dropLearnerDefinitions(name);
             if (dropped) {
                 preloader.declareAgain(name);
@@ -209,7 +209,7 @@ public final class LearnerJava implements AutoCloseable {
 
     /** Requests a stop of the running snippet, without waiting for it. Returns false if no snippet is running. */
     public boolean interrupt() {
-        Optional<RunningEvaluation> run = current;
+        Optional<RunningEvaluation> run = currentEvaluation;
         run.ifPresent(each -> stopper.requestStop(each, Result.Cause.INTERRUPTED));
         return run.isPresent();
     }
@@ -236,7 +236,7 @@ public final class LearnerJava implements AutoCloseable {
         locked(() -> {
             jvm.restart();
             preloader.forgetPreviousCluster();
-            calledByTrials.clear();
+            namesCalledByTrials.clear();
             return true;
         });
     }
@@ -252,7 +252,7 @@ public final class LearnerJava implements AutoCloseable {
 
     /** The learner's own variables and the program's fields, without predefined variables such as {@code zk}. */
     public List<Variable> variables() {
-        return stoppable(Optional.of(VALUES_TIMEOUT), run -> shell.variables());
+        return runStoppable(Optional.of(VALUES_TIMEOUT), run -> shell.variables());
     }
 
     /** The learner's own snippets that are still in effect, oldest first. */
@@ -268,7 +268,7 @@ public final class LearnerJava implements AutoCloseable {
     /** Makes a check call the methods of these definitions, even if another lesson has declared methods with the same names. */
     public void prefer(List<String> definitions) {
         locked(() -> {
-            compiled.clear();
+            compiledCalls.clear();
             shell.prefer(definitions);
             return true;
         });
@@ -276,14 +276,14 @@ public final class LearnerJava implements AutoCloseable {
 
     /** The definitions that this source uses, and those that a trial has called since the last {@link #restart}. */
     public List<String> definitionsUsedBy(String source) {
-        return locked(() -> shell.definitionsUsedBy(String.join(" ", calledByTrials) + "\n" + source));
+        return locked(() -> shell.definitionsUsedBy(String.join(" ", namesCalledByTrials) + "\n" + source));
     }
 
     /** The lines of the evaluated submission that need a newer Java than the learner's JVM. Empty while a snippet still runs. */
     public List<JavaLevel.Refusal> refusals(String submission, Connections cluster) {
         int level = settings.release().orElse(Runtime.version().feature());
         boolean compiledAtThatLevel = level >= Runtime.version().feature() && !mayHaveCompileErrors;
-        return compiledAtThatLevel || current.isPresent()
+        return compiledAtThatLevel || currentEvaluation.isPresent()
                 ? List.of()
                 : locked(() -> shell.refusals(submission, level, settings.spec().classPath(), cluster));
     }
@@ -292,7 +292,7 @@ public final class LearnerJava implements AutoCloseable {
     public OptionalLong zooKeeperSession() {
         return locked(() -> {
             try {
-                long id = preloader.hasOpened(Predefined.ZK) ? jvm.session() : 0;
+                long id = preloader.hasOpened(Predefined.ZK) ? jvm.zooKeeperSessionId() : 0;
                 return id == 0 ? OptionalLong.empty() : OptionalLong.of(id);
             } catch (JvmExitedException e) {
                 return OptionalLong.empty();
@@ -306,8 +306,8 @@ public final class LearnerJava implements AutoCloseable {
     }
 
     /** The CPU time that the learner's JVM has used so far, or zero if it cannot be read on this machine. */
-    public Duration cpu() {
-        return jvm.cpu();
+    public Duration cpuTime() {
+        return jvm.cpuTime();
     }
 
     /** Whether the last snippet has left a ZooKeeper client open. Always false unless {@link #stopEndsProgram} is set. */
@@ -344,7 +344,7 @@ public final class LearnerJava implements AutoCloseable {
     @Override
     public void close() {
         stopper.close();
-        if (current.isPresent() || !lock.tryLock()) {
+        if (currentEvaluation.isPresent() || !lock.tryLock()) {
             jvm.kill(KillReason.CLOSED);
             lock.lock();
         }
@@ -371,7 +371,7 @@ public final class LearnerJava implements AutoCloseable {
     /** Waits only briefly for the lock, because completions and Javadoc are useless if they come late. */
     private <T> T tryLocked(Supplier<T> work, T otherwise) {
         try {
-            if (!lock.tryLock(COMPLETION_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!lock.tryLock(COMPLETION_LOCK_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
                 return otherwise;
             }
         } catch (InterruptedException e) {

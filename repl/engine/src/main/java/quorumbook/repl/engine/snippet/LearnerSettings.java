@@ -56,9 +56,9 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
         return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, release);
     }
 
-    /** Uses a launcher whose JVMs run the Java release {@code java}. */
-    public LearnerSettings withLauncher(JvmLauncher launcher, int java) {
-        return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, OptionalInt.of(java));
+    /** Uses a launcher whose JVMs run the Java release {@code javaRelease}. */
+    public LearnerSettings withLauncher(JvmLauncher launcher, int javaRelease) {
+        return new LearnerSettings(spec.withLauncher(launcher), snippetLimit, OptionalInt.of(javaRelease));
     }
 
     /** The javac options for {@link #release}. Empty unless the JVM that will load the classes is older than the compiler. */

@@ -22,8 +22,8 @@ final class LoadedClasses {
     private static final class Load {
         private final byte[] command;
         private final Set<String> classes;
-        private final Set<String> outermost;
-        private final Set<String> mentioned;
+        private final Set<String> outermostClasses;
+        private final Set<String> mentionedClasses;
         private boolean isReplaced;
 
         Load(byte[] command) {
@@ -34,8 +34,8 @@ final class LoadedClasses {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            this.outermost = GeneratedNames.mentionedIn(String.join(" ", classes));
-            this.mentioned = GeneratedNames.mentionedIn(command);
+            this.outermostClasses = GeneratedNames.mentionedIn(String.join(" ", classes));
+            this.mentionedClasses = GeneratedNames.mentionedIn(command);
         }
 
         boolean isSources() {
@@ -43,12 +43,12 @@ final class LoadedClasses {
         }
 
         boolean definesAny(Set<String> names) {
-            return !Collections.disjoint(names, outermost);
+            return !Collections.disjoint(names, outermostClasses);
         }
 
         /** Whether a current snippet declares types here. Workers always get these, as a client's configuration may name them as text. */
         boolean declaresTypes() {
-            return !isReplaced && !outermost.containsAll(classes);
+            return !isReplaced && !outermostClasses.containsAll(classes);
         }
     }
 
@@ -66,10 +66,10 @@ final class LoadedClasses {
 
     /** The load commands that a worker needs before it can run these commands. */
     List<byte[]> neededFor(List<byte[]> commands) {
-        Set<String> mentioned = commands.stream()
+        Set<String> mentionedClasses = commands.stream()
                 .flatMap(each -> GeneratedNames.mentionedIn(each).stream())
                 .collect(Collectors.toSet());
-        Set<Load> needed = reachedFrom(each -> each.definesAny(mentioned) || each.declaresTypes());
+        Set<Load> needed = reachedFrom(each -> each.definesAny(mentionedClasses) || each.declaresTypes());
         return loads.stream().filter(needed::contains).map(each -> each.command).toList();
     }
 
@@ -77,13 +77,13 @@ final class LoadedClasses {
     List<String> retain(Set<String> current) {
         loads.retainAll(reachedFrom(each -> each.definesAny(current)));
         loads.forEach(each -> each.isReplaced = !each.definesAny(current));
-        return loads.stream().flatMap(each -> each.outermost.stream()).toList();
+        return loads.stream().flatMap(each -> each.outermostClasses.stream()).toList();
     }
 
     private Set<Load> reachedFrom(Predicate<Load> isRoot) {
         return Dependencies.reachedFrom(
                 loads.stream().filter(isRoot.or(Load::isSources)).toList(),
                 loads,
-                (user, each) -> each.definesAny(user.mentioned));
+                (user, each) -> each.definesAny(user.mentionedClasses));
     }
 }

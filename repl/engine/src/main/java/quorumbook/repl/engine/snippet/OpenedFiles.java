@@ -56,8 +56,8 @@ public final class OpenedFiles {
     }
 
     /** The first error of a declaration, with its file and line where those are known. */
-    String describe(Result.Rejected broken) {
-        CompileProblem first = locate(broken.source(), broken.problems().get(0));
+    String describe(Result.Rejected rejection) {
+        CompileProblem first = locate(rejection.source(), rejection.problems().get(0));
         String error = Advice.withAdvice(CompileProblem.firstErrorOnOneLine(List.of(first)), first.advice());
         return first.file().isEmpty()
                 ? Message.of(

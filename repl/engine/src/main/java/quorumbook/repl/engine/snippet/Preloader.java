@@ -22,23 +22,27 @@ import quorumbook.repl.input.ParsedInput;
 final class Preloader {
     private final SnippetJvm jvm;
     private final Shell shell;
-    private final Supplier<Optional<RunningEvaluation>> current;
-    private final Runnable reconnected;
-    private final List<PredefinedVariable> opened = new ArrayList<>();
+    private final Supplier<Optional<RunningEvaluation>> currentEvaluation;
+    private final Runnable onClusterChange;
+    private final List<PredefinedVariable> openedVariables = new ArrayList<>();
     private Connections connectedCluster = Connections.none();
-    private final Set<List<String>> declared = new HashSet<>();
+    private final Set<List<String>> declaredSources = new HashSet<>();
 
     private volatile Connections connections = Connections.none();
 
     /**
-     * @param current the running evaluation
-     * @param reconnected is run when the cluster changes, which makes compiled calls outdated
+     * @param currentEvaluation the running evaluation
+     * @param onClusterChange is run when the cluster changes, which makes compiled calls outdated
      */
-    Preloader(SnippetJvm jvm, Shell shell, Supplier<Optional<RunningEvaluation>> current, Runnable reconnected) {
+    Preloader(
+            SnippetJvm jvm,
+            Shell shell,
+            Supplier<Optional<RunningEvaluation>> currentEvaluation,
+            Runnable onClusterChange) {
         this.jvm = jvm;
         this.shell = shell;
-        this.current = current;
-        this.reconnected = reconnected;
+        this.currentEvaluation = currentEvaluation;
+        this.onClusterChange = onClusterChange;
     }
 
     /** Sets the cluster for the next source that is prepared. Any thread may call this method, and it never blocks. */
@@ -48,13 +52,13 @@ final class Preloader {
 
     /** Whether that predefined variable has been assigned its client. */
     boolean hasOpened(PredefinedVariable variable) {
-        return opened.contains(variable);
+        return openedVariables.contains(variable);
     }
 
     /** If the cluster has changed, prevents the next JVM from opening clients of the previous cluster. */
     void forgetPreviousCluster() {
         if (!connections.equals(connectedCluster)) {
-            opened.clear();
+            openedVariables.clear();
             jvm.forgetRepeatedInvocations();
         }
     }
@@ -80,13 +84,18 @@ final class Preloader {
     Optional<Result> prepare(String source) {
         declare(source);
         for (PredefinedVariable variable : Predefined.variables(connectedCluster)) {
-            if (!opened.contains(variable) && variable.isMentionedIn(source) && shell.hasPreloaded(variable.name())) {
+            if (!openedVariables.contains(variable)
+                    && variable.isMentionedIn(source)
+                    && shell.hasPreloaded(variable.name())) {
                 Optional<Result> failed = shell.preloadEachTime(variable.initializer());
                 if (failed.isPresent()
-                        || current.get().filter(RunningEvaluation::wasAborted).isPresent()) {
+                        || currentEvaluation
+                                .get()
+                                .filter(RunningEvaluation::wasAborted)
+                                .isPresent()) {
                     return failed.or(() -> Optional.of(new Result.Done(source)));
                 }
-                opened.add(variable);
+                openedVariables.add(variable);
             }
         }
         return Optional.empty();
@@ -98,7 +107,7 @@ final class Preloader {
         Connections wanted = connections;
         // The cluster's imports come before any method, because each import recompiles all earlier definitions.
         if (!wanted.equals(connectedCluster)) {
-            apply(wanted);
+            switchCluster(wanted);
         }
         if (!wanted.given().isEmpty() || source.contains("given")) {
             preloadOnce(Predefined.GIVEN_VALUE_METHODS);
@@ -113,7 +122,7 @@ final class Preloader {
 
     /** Restores a predefined name or import, after the learner's own definition of it has been dropped. */
     void declareAgain(String name) {
-        opened.removeIf(variable -> variable.name().equals(name));
+        openedVariables.removeIf(variable -> variable.name().equals(name));
         preload(Predefined.declarations(connectedCluster).stream()
                 .filter(each ->
                         each.contains(name) && ParsedInput.of(each).names().contains(name))
@@ -121,19 +130,19 @@ final class Preloader {
     }
 
     private void preloadOnce(List<String> sources) {
-        if (declared.add(sources)) {
+        if (declaredSources.add(sources)) {
             preload(sources);
         }
     }
 
-    private void apply(Connections wanted) {
-        opened.clear();
-        reconnected.run();
+    private void switchCluster(Connections wanted) {
+        openedVariables.clear();
+        onClusterChange.run();
         try {
             jvm.connect(wanted);
         } catch (JvmExitedException e) {
             // The next JVM gets the addresses when it starts.
-            current.get().ifPresent(run -> run.jvmEnded(e.exit()));
+            currentEvaluation.get().ifPresent(run -> run.jvmEnded(e.exit()));
         }
         if (wanted.hasZooKeeper() && !connectedCluster.hasZooKeeper()) {
             preload(Predefined.ZOOKEEPER_IMPORTS);
@@ -154,8 +163,14 @@ final class Preloader {
     private void preload(List<String> sources) {
         for (String source : sources) {
             shell.preload(source).ifPresent(result -> {
-                if (current.get().flatMap(RunningEvaluation::stopRequest).isEmpty()
-                        && current.get().filter(RunningEvaluation::wasAborted).isEmpty()) {
+                if (currentEvaluation
+                                .get()
+                                .flatMap(RunningEvaluation::stopRequest)
+                                .isEmpty()
+                        && currentEvaluation
+                                .get()
+                                .filter(RunningEvaluation::wasAborted)
+                                .isEmpty()) {
                     throw new IllegalStateException(source + " was not taken: " + result.outputLines());
                 }
             });

@@ -19,29 +19,29 @@ import quorumbook.repl.input.JavaFile;
 record RunningCode(SnippetJvm jvm, SessionState state) {
     /** Stops the previous version of the program. Call it after the shell has compiled the next version. */
     void endEarlierVersion() {
-        Set<String> lost = new TreeSet<>(state.dropEarlierVersion());
-        Set<String> current = state.retireClasses();
-        lost.addAll(state.dropVariables(endAllBut(current, jvm.retain(current))));
-        if (!lost.isEmpty()) {
-            jvm.output().event(Texts.of(Notice.VARIABLES_LOST.template(), String.join(", ", lost)));
+        Set<String> lostVariables = new TreeSet<>(state.dropEarlierVersion());
+        Set<String> currentClasses = state.retireClasses();
+        lostVariables.addAll(state.dropVariables(endAllBut(currentClasses, jvm.retain(currentClasses))));
+        if (!lostVariables.isEmpty()) {
+            jvm.output().event(Texts.of(Notice.VARIABLES_LOST.template(), String.join(", ", lostVariables)));
         }
     }
 
     /** Lets the program run its shutdown hooks and close its sessions, before the caller closes the JVM. */
     void endAttempt() {
         if (state.hasProgram()) {
-            Set<String> others = state.classesOutsideProgram();
-            var unused = endAllBut(others, List.copyOf(others));
+            Set<String> classesOutsideProgram = state.classesOutsideProgram();
+            var unused = endAllBut(classesOutsideProgram, List.copyOf(classesOutsideProgram));
         }
         state.endAttempt();
         var unused = jvm.retain(state.retireClasses());
     }
 
     /** Stops all code outside the current classes, and returns the names of the variables that hold an object of the stopped code. */
-    private List<String> endAllBut(Set<String> current, List<String> kept) {
+    private List<String> endAllBut(Set<String> currentClasses, List<String> retainedClasses) {
         return List.of(jvm.query(Payload.of(CommandType.END_VERSION, out -> {
-                    Wire.writeList(out, current, Wire::writeText);
-                    Wire.writeList(out, kept, Wire::writeText);
+                    Wire.writeList(out, currentClasses, Wire::writeText);
+                    Wire.writeList(out, retainedClasses, Wire::writeText);
                 }))
                 .split(" "));
     }

@@ -25,7 +25,7 @@ final class RunningEvaluation {
         return stopRequest;
     }
 
-    synchronized void stopped() {
+    synchronized void markStopped() {
         stopped = true;
     }
 
@@ -60,7 +60,7 @@ final class RunningEvaluation {
     }
 
     /** The result of the snippet that was aborted. */
-    synchronized Result.Ended aborted(String source) {
+    synchronized Result.Ended abortedResult(String source) {
         if (jvmExit.isEmpty()) {
             Result.Cause cause = stopRequest.orElse(Result.Cause.INTERRUPTED);
             String sentence = cause == Result.Cause.TIME_LIMIT
@@ -70,16 +70,16 @@ final class RunningEvaluation {
         }
         JvmExit exit = jvmExit.get();
         if (exit.limit().isEmpty() && stopRequest.isPresent() && exit.killed()) {
-            String what = stopRequest.get() == Result.Cause.TIME_LIMIT
+            String explanation = stopRequest.get() == Result.Cause.TIME_LIMIT
                     ? "The snippet ran longer than a snippet may and did not stop when asked, so its JVM was ended."
                     : "The snippet did not stop when asked, so its JVM was ended.";
-            return restarted(source, stopRequest.get(), what);
+            return restarted(source, stopRequest.get(), explanation);
         }
         return restarted(source, cause(exit), Texts.of("The learner's JVM {0}.", exit.description()));
     }
 
-    private static Result.Ended restarted(String source, Result.Cause cause, String what) {
-        return new Result.Ended(source, cause, Texts.of("{0} {1}", what, SnippetJvm.RESTART_MESSAGE), true);
+    private static Result.Ended restarted(String source, Result.Cause cause, String explanation) {
+        return new Result.Ended(source, cause, Texts.of("{0} {1}", explanation, SnippetJvm.RESTART_MESSAGE), true);
     }
 
     private static Result.Cause cause(JvmExit exit) {

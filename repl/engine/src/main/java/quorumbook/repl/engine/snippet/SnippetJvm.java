@@ -41,10 +41,10 @@ final class SnippetJvm implements AutoCloseable {
     private final Consumer<byte[]> observer;
 
     // Guarded by this: the state that a new JVM must get.
-    private final LoadedClasses loaded = new LoadedClasses();
-    private final List<byte[]> repeated = new ArrayList<>();
-    private Connections connected = Connections.none();
-    private boolean restored;
+    private final LoadedClasses loadedClasses = new LoadedClasses();
+    private final List<byte[]> repeatedInvocations = new ArrayList<>();
+    private Connections currentConnections = Connections.none();
+    private boolean isStateRestored;
     private boolean closed;
 
     private volatile Optional<ChildJvm> jvm = Optional.empty();
@@ -72,7 +72,7 @@ final class SnippetJvm implements AutoCloseable {
             return;
         }
 
-        restored = false;
+        isStateRestored = false;
         try {
             jvm = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.SNIPPETS, new OutputListener()));
         } catch (IOException e) {
@@ -86,7 +86,7 @@ final class SnippetJvm implements AutoCloseable {
     }
 
     /** The CPU time of the current JVM, or zero if there is none. */
-    Duration cpu() {
+    Duration cpuTime() {
         return jvm.map(ChildJvm::cpu).orElse(Duration.ZERO);
     }
 
@@ -114,7 +114,7 @@ final class SnippetJvm implements AutoCloseable {
         byte[] reply = readyJvm().commandWithTimeout(Instrumenter.forSnippets(load));
         if (reply.length > 0 && reply[0] == ReplyType.DONE.ordinal()) {
             synchronized (this) {
-                loaded.add(load);
+                loadedClasses.add(load);
             }
         }
         return reply;
@@ -122,21 +122,21 @@ final class SnippetJvm implements AutoCloseable {
 
     /** The commands that define the classes with which a worker can run these commands. */
     synchronized List<byte[]> definitionsFor(List<byte[]> commands) {
-        return loaded.neededFor(commands);
+        return loadedClasses.neededFor(commands);
     }
 
     /** Limits later JVMs to these classes and the classes that they refer to. Returns the names of all retained classes. */
     synchronized List<String> retain(Set<String> current) {
         Set<String> needed = new HashSet<>(current);
-        repeated.forEach(each -> needed.addAll(GeneratedNames.mentionedIn(each)));
-        return loaded.retain(needed);
+        repeatedInvocations.forEach(each -> needed.addAll(GeneratedNames.mentionedIn(each)));
+        return loadedClasses.retain(needed);
     }
 
     /** Returns the value in the reply to a command, or "". An unused JVM has nothing to query or stop, so it gets no command. */
     String query(byte[] command) {
         Optional<ChildJvm> running;
         synchronized (this) {
-            running = jvm.filter(each -> restored && each.isAlive());
+            running = jvm.filter(each -> isStateRestored && each.isAlive());
         }
         try (DataInputStream in =
                 Payload.open(running.isEmpty() ? Payload.done() : running.get().commandWithTimeout(command))) {
@@ -149,20 +149,20 @@ final class SnippetJvm implements AutoCloseable {
 
     /** Makes each later JVM repeat that invocation after the classes are defined. */
     synchronized void repeatAfterRestart(byte[] invocation) {
-        repeated.add(invocation);
+        repeatedInvocations.add(invocation);
     }
 
     synchronized void forgetRepeatedInvocations() {
-        repeated.clear();
+        repeatedInvocations.clear();
     }
 
     /** Gives the addresses to this JVM and each later one, and closes the clients of the previous cluster. */
     void connect(Connections connections) throws JvmExitedException {
         synchronized (this) {
-            connected = connections;
-            repeated.clear();
+            currentConnections = connections;
+            repeatedInvocations.clear();
         }
-        byte[] connection = connection(connections);
+        byte[] connection = connectCommand(connections);
         observer.accept(connection);
         ChildJvm ready = readyJvm();
         ready.beginAttempt();
@@ -171,7 +171,7 @@ final class SnippetJvm implements AutoCloseable {
     }
 
     /** The id of the session of {@code zk}; 0 if there is none. */
-    long session() throws JvmExitedException {
+    long zooKeeperSessionId() throws JvmExitedException {
         if (jvm.filter(ChildJvm::isAlive).isEmpty()) {
             return 0;
         }
@@ -211,7 +211,7 @@ final class SnippetJvm implements AutoCloseable {
         if (ending.isEmpty()) {
             return;
         }
-        if (!repeated.isEmpty()) {
+        if (!repeatedInvocations.isEmpty()) {
             try {
                 // Closes the session, so that its ephemeral znodes are deleted now and not after the session timeout.
                 ending.get().commandWithTimeout(Payload.of(CommandType.CLOSE));
@@ -225,23 +225,23 @@ final class SnippetJvm implements AutoCloseable {
     private synchronized ChildJvm readyJvm() throws JvmExitedException {
         start();
         ChildJvm ready = jvm.orElseThrow(() -> new IllegalStateException("the learner's Java is closed"));
-        if (!restored) {
-            restored = true;
-            long begun = System.nanoTime();
-            ready.allowAddresses(connected.addresses(), connected.ensemble());
-            ready.commandWithTimeout(connection(connected));
-            startupWaitTime = startupWaitTime.plusNanos(System.nanoTime() - begun);
-            for (byte[] each : loaded.all()) {
+        if (!isStateRestored) {
+            isStateRestored = true;
+            long startNanos = System.nanoTime();
+            ready.allowAddresses(currentConnections.addresses(), currentConnections.ensemble());
+            ready.commandWithTimeout(connectCommand(currentConnections));
+            startupWaitTime = startupWaitTime.plusNanos(System.nanoTime() - startNanos);
+            for (byte[] each : loadedClasses.all()) {
                 ready.commandWithTimeout(Instrumenter.forSnippets(each));
             }
-            for (byte[] each : repeated) {
+            for (byte[] each : repeatedInvocations) {
                 ready.command(each);
             }
         }
         return ready;
     }
 
-    private static byte[] connection(Connections connections) {
+    private static byte[] connectCommand(Connections connections) {
         return Payload.of(CommandType.CONNECT, connections.environment()::write);
     }
 

@@ -9,20 +9,20 @@ import quorumbook.repl.engine.jvm.JvmExitedException;
 import quorumbook.repl.engine.shell.AgentLink;
 
 /** Sends a shell's commands to the {@link SnippetJvm}, unless the evaluation has been asked to stop. */
-record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> current) implements AgentLink {
+record SnippetJvmLink(SnippetJvm jvm, Supplier<Optional<RunningEvaluation>> currentEvaluation) implements AgentLink {
     private static final byte[] STOPPED = Payload.of(ReplyType.STOPPED, "");
 
     @Override
     public byte[] perform(byte[] command) {
-        Optional<RunningEvaluation> run = current.get();
+        Optional<RunningEvaluation> run = currentEvaluation.get();
         if (run.flatMap(RunningEvaluation::stopRequest).isPresent()) {
-            run.ifPresent(RunningEvaluation::stopped);
+            run.ifPresent(RunningEvaluation::markStopped);
             return STOPPED;
         }
         try {
             byte[] reply = jvm.command(command);
             if (reply.length > 0 && reply[0] == STOPPED[0]) {
-                run.ifPresent(RunningEvaluation::stopped);
+                run.ifPresent(RunningEvaluation::markStopped);
             }
             return reply;
         } catch (JvmExitedException e) {

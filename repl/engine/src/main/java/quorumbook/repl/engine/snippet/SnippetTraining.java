@@ -45,16 +45,16 @@ public final class SnippetTraining {
 
     /** Writes the archive atomically, which takes a few seconds, and returns whether that succeeded. */
     public static boolean writeArchive(LearnerSettings settings, Path archive) throws IOException {
-        List<byte[]> sent = new ArrayList<>();
-        SnippetJvm jvm = new SnippetJvm(settings.spec(), new Discarded(), sent::add);
+        List<byte[]> sentCommands = new ArrayList<>();
+        SnippetJvm jvm = new SnippetJvm(settings.spec(), new DiscardingOutput(), sentCommands::add);
         try (LearnerJava java = new LearnerJava(settings, jvm)) {
             java.warmUp();
             SNIPPETS.forEach(java::evaluate);
         }
-        return ClassDataArchive.write(settings.spec(), archive, sent);
+        return ClassDataArchive.write(settings.spec(), archive, sentCommands);
     }
 
-    private record Discarded() implements Output {
+    private record DiscardingOutput() implements Output {
         @Override
         public void out(String text) {}
 

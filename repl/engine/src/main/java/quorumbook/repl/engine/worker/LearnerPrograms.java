@@ -76,7 +76,7 @@ public final class LearnerPrograms implements AutoCloseable {
 
             @Override
             public Duration cpu() {
-                return cpuOfWorkers().plus(java.get().cpu());
+                return cpuOfWorkers().plus(java.get().cpuTime());
             }
 
             @Override

@@ -108,7 +108,8 @@ final class LearnerProgramsIT {
 
         try (Program program = start("burn()")) {
             assertThat(Eventually.holds(
-                            PATIENCE, () -> programs.cpu().compareTo(java.cpu().plusMillis(500)) > 0))
+                            PATIENCE,
+                            () -> programs.cpu().compareTo(java.cpuTime().plusMillis(500)) > 0))
                     .isTrue();
         }
     }
