@@ -284,7 +284,7 @@ final class ShellProgram {
     List<Result.Rejected> errorsIn(int release) {
         return latestOutcome
                 .compiled()
-                .map(each -> each.errorsIn(sources.compilerForProgram().checking(release)))
+                .map(each -> each.errorsIn(sources.compilerForProgram().checkerForRelease(release)))
                 .orElse(List.of());
     }
 

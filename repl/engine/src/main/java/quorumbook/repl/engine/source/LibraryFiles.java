@@ -36,7 +36,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
 
     private final Key key;
     private final Map<String, String> options = new HashMap<>();
-    private final Map<Listing, List<JavaFileObject>> listed = new HashMap<>();
+    private final Map<Listing, List<JavaFileObject>> cachedListings = new HashMap<>();
     private final boolean hasOlderRelease;
     private boolean corrupted;
     private List<ClassFile> learnersClasses = List.of();
@@ -89,7 +89,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         programClasses.clear();
         if (!corrupted && canBeRead()) {
             // The jars stay open. The cache is cleared, because a submission can list any number of packages.
-            listed.clear();
+            cachedListings.clear();
             options.clear();
             synchronized (IDLE) {
                 IDLE.addFirst(this);
@@ -100,7 +100,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     /** Whether all jars are still readable. An interrupt during a read closes the jar's channel for all later readers. */
     private boolean canBeRead() {
         Map<FileSystem, Path> sampleFileByJar = new HashMap<>();
-        listed.forEach((from, files) -> {
+        cachedListings.forEach((from, files) -> {
             if (from.location() == StandardLocation.CLASS_PATH) {
                 files.stream()
                         .map(fileManager::asPath)
@@ -132,7 +132,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         if (file instanceof SignatureFile signature) {
             return super.inferBinaryName(location, signature.original());
         }
-        return file instanceof ClassFile own ? own.binaryName() : super.inferBinaryName(location, file);
+        return file instanceof ClassFile classFile ? classFile.binaryName() : super.inferBinaryName(location, file);
     }
 
     /**
@@ -171,9 +171,9 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
     private List<JavaFileObject> listLibraries(
             Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
         Listing wanted = new Listing(location, packageName, kinds, recurse);
-        List<JavaFileObject> known = listed.get(wanted);
-        if (known != null) {
-            return known;
+        List<JavaFileObject> cachedFiles = cachedListings.get(wanted);
+        if (cachedFiles != null) {
+            return cachedFiles;
         }
         try {
             List<JavaFileObject> found = new ArrayList<>();
@@ -183,7 +183,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
             } else {
                 super.list(location, packageName, kinds, recurse).forEach(found::add);
             }
-            listed.put(wanted, found);
+            cachedListings.put(wanted, found);
             return found;
         } catch (VirtualMachineError e) {
             // Deeply nested source can overflow the stack anywhere, even while a jar is being indexed.
@@ -203,7 +203,7 @@ public final class LibraryFiles extends ForwardingJavaFileManager<StandardJavaFi
         if (option.equals("-classpath") || argument.equals(options.put(option, argument))) {
             return true;
         }
-        listed.clear();
+        cachedListings.clear();
         return super.handleOption(option, List.of(argument).iterator());
     }
 

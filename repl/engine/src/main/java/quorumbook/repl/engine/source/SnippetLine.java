@@ -19,7 +19,7 @@ public record SnippetLine(String source, int index) {
     public static Optional<SnippetLine> find(Stream<SnippetWrapper> wrappers, String className, int line) {
         List<SnippetLine> found = wrappers.filter(
                         wrapper -> (className + "$").startsWith(wrapper.fullClassName() + "$"))
-                .flatMap(wrapper -> in(wrapper, line).stream())
+                .flatMap(wrapper -> lineInWrapper(wrapper, line).stream())
                 .distinct()
                 .toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
@@ -29,7 +29,7 @@ public record SnippetLine(String source, int index) {
      * Maps a line of the wrapper class to the snippet. JShell maps even generated text and other overloads to some position in the snippet,
      * so this method compares the text.
      */
-    private static Optional<SnippetLine> in(SnippetWrapper wrapper, int line) {
+    private static Optional<SnippetLine> lineInWrapper(SnippetWrapper wrapper, int line) {
         String wrapped = wrapper.wrapped();
         String source = wrapper.source();
         int start = Stream.of(wrapped.split("\n", -1))

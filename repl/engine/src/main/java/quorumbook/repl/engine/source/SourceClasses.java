@@ -34,7 +34,7 @@ public final class SourceClasses {
     private final List<Entry> entries = new ArrayList<>();
     private List<ClassFile> workbookClass = List.of();
     private boolean isWorkbookClassLoaded;
-    private Set<ByteBuffer> knownToCompiler = Set.of();
+    private Set<ByteBuffer> classesKnownToCompiler = Set.of();
 
     /**
      * A group of inputs that declare a type of the same name. They are compiled together, with the latest version of that type.
@@ -43,7 +43,7 @@ public final class SourceClasses {
      */
     private record Entry(List<SourceSet> sets, List<ClassFile> classes) {
         /** The top-level classes. The latest class comes last, so that its import wins. */
-        Stream<ClassFile> topLevel() {
+        Stream<ClassFile> topLevelClasses() {
             return sets.stream()
                     .flatMap(set -> set.sources().files().stream())
                     .flatMap(file -> file.qualifiedTypeNames().stream())
@@ -53,7 +53,7 @@ public final class SourceClasses {
         }
 
         boolean isImportedBy(ImportSnippet snippet) {
-            return topLevel()
+            return topLevelClasses()
                     .anyMatch(type -> (snippet.fullname() + ".").startsWith(type.binaryName() + ".")
                             || snippet.fullname().equals(type.packageName() + ".*"));
         }
@@ -99,7 +99,7 @@ public final class SourceClasses {
             compileWorkbookClass();
             publishClasses();
         }
-        return compiler.thorough();
+        return compiler.reportingAllErrors();
     }
 
     /** Lets snippets use the classes of a program. */
@@ -121,7 +121,7 @@ public final class SourceClasses {
     private static List<String> importsOf(List<Entry> entries) {
         Map<String, String> bySimpleName = new LinkedHashMap<>();
         entries.stream()
-                .flatMap(Entry::topLevel)
+                .flatMap(Entry::topLevelClasses)
                 .forEach(type -> bySimpleName.put(
                         type.binaryName().substring(type.packageName().length()), "import " + type.binaryName() + ";"));
         return List.copyOf(bySimpleName.values());
@@ -131,7 +131,7 @@ public final class SourceClasses {
     public List<Result.Rejected> errorsIn(int release) {
         return sets().map(set -> new Result.Rejected(
                         set.input(),
-                        compiler.checking(release)
+                        compiler.checkerForRelease(release)
                                 .compile(set.sources().files())
                                 .errors(),
                         Optional.empty()))
@@ -139,15 +139,17 @@ public final class SourceClasses {
     }
 
     /** The errors that other files, which may use the source files, have in that release of Java. */
-    public List<Diagnostic<? extends JavaFileObject>> errorsIn(int release, List<JavaFileObject> others) {
-        return others.isEmpty() ? List.of() : compiler.checking(release).javac(others, new ArrayList<>());
+    public List<Diagnostic<? extends JavaFileObject>> errorsIn(int release, List<JavaFileObject> otherSources) {
+        return otherSources.isEmpty()
+                ? List.of()
+                : compiler.checkerForRelease(release).javac(otherSources, new ArrayList<>());
     }
 
     /** Compiles and loads source files. Empty if JShell must evaluate them instead, e.g. a script's class that uses its snippets. */
     public Optional<Result> define(String input, JavaSources sources) {
         SourceSet added = new SourceSet(input, sources);
         List<String> names = added.names();
-        List<Entry> replaced = declaring(names);
+        List<Entry> replaced = entriesDeclaring(names);
         SourceCompiler.Outcome outcome = compile(List.of(added), replaced);
         JavaFile first = sources.files().get(0);
         boolean isInScript = !sources.isMarked() && !first.usesWorkbookClass();
@@ -165,15 +167,15 @@ public final class SourceClasses {
                     : Optional.of(Advice.rejection(input, outcome.errors()));
         }
         shell.types().filter(type -> names.contains(type.name())).toList().forEach(shell::drop);
-        List<SourceSet> others = setsOf(replaced, set -> !added.replaces(set));
-        Entry entry = join(others, new Entry(List.of(added), outcome.classes()), replaced);
-        others.stream()
+        List<SourceSet> otherSources = setsOf(replaced, set -> !added.replaces(set));
+        Entry entry = join(otherSources, new Entry(List.of(added), outcome.classes()), replaced);
+        otherSources.stream()
                 .filter(set -> entry.sets().contains(set) && set.differsFrom(added))
                 .forEach(set -> callbacks
                         .notes()
                         .accept(Texts.of(
                                 "{0} now uses the classes that came with {1}.",
-                                set.first().name(), first.name())));
+                                set.firstFile().name(), first.name())));
         replace(replaced, List.of(entry));
         if (isInScript) {
             // A script's imports also apply to the snippets after its classes.
@@ -206,7 +208,7 @@ public final class SourceClasses {
                         .notes()
                         .accept(Texts.of(
                                 "{0} was removed, because it does not compile with the new classes ({1}). Open it again to use it.",
-                                set.first().name(), CompileProblem.firstErrorOnOneLine(outcome.errors())));
+                                set.firstFile().name(), CompileProblem.firstErrorOnOneLine(outcome.errors())));
             }
         }
         return joined;
@@ -222,7 +224,7 @@ public final class SourceClasses {
 
     public Optional<SnippetLine> line(String className, int line) {
         String type = className.substring(className.lastIndexOf('.') + 1).replaceFirst("\\$.*", "");
-        return declaring(List.of(type)).stream()
+        return entriesDeclaring(List.of(type)).stream()
                 .flatMap(entry -> SourceSet.merged(entry.sets()).stream())
                 .filter(file -> line > 0 && file.typeNames().contains(type))
                 .findFirst()
@@ -231,26 +233,26 @@ public final class SourceClasses {
 
     /** Removes the files that were loaded with that type, and returns whether there were any. */
     public boolean remove(String name) {
-        List<Entry> replaced = declaring(List.of(name));
+        List<Entry> replaced = entriesDeclaring(List.of(name));
         if (replaced.isEmpty()) {
             return false;
         }
         setsOf(
                         replaced,
                         set -> set.names().contains(name)
-                                && !set.first().typeNames().contains(name))
+                                && !set.firstFile().typeNames().contains(name))
                 .forEach(set -> callbacks
                         .notes()
                         .accept(Texts.of(
                                 "{0} was removed with its class {1}. Open it again to use it.",
-                                set.first().name(), name)));
+                                set.firstFile().name(), name)));
         Entry rest =
                 join(setsOf(replaced, set -> !set.names().contains(name)), new Entry(List.of(), List.of()), replaced);
         replace(replaced, rest.sets().isEmpty() ? List.of() : List.of(rest));
         return true;
     }
 
-    private List<Entry> declaring(List<String> names) {
+    private List<Entry> entriesDeclaring(List<String> names) {
         return entries.stream()
                 .filter(each -> each.sets().stream().anyMatch(set -> !Collections.disjoint(set.names(), names)))
                 .toList();
@@ -309,8 +311,8 @@ public final class SourceClasses {
                 .filter(each -> !each.packageName().equals(SourceCompiler.SNIPPET_PACKAGE))
                 .map(ClassFile::withoutCode)
                 .collect(Collectors.toSet());
-        if (!current.equals(knownToCompiler)) {
-            knownToCompiler = current;
+        if (!current.equals(classesKnownToCompiler)) {
+            classesKnownToCompiler = current;
             shell.addToClasspath("");
         }
     }

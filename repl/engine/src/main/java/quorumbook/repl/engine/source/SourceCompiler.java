@@ -37,11 +37,11 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
         List<Unit> units = files.stream().map(file -> new Unit(file, imports)).toList();
         while (true) {
             Outcome outcome = run(units);
-            boolean again = false;
+            boolean addedImport = false;
             for (Unit unit : units) {
-                again |= unit.resolveAmbiguities(outcome.errors());
+                addedImport |= unit.resolveAmbiguities(outcome.errors());
             }
-            if (!again) {
+            if (!addedImport) {
                 return outcome;
             }
         }
@@ -59,7 +59,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
      * A compiler that only finds the errors for that Java release, including those after a syntax error. It skips flow analysis, in which a
      * missing method would cause further errors about exceptions in other lines.
      */
-    public SourceCompiler checking(int release) {
+    public SourceCompiler checkerForRelease(int release) {
         return new SourceCompiler(
                 libraries, List.of("--release=" + release, "--should-stop=at=ATTR", "-Xmaxerrs", "1000"));
     }
@@ -88,7 +88,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     }
 
     /** A compiler that reports every member's errors. Normally javac skips the flow analysis of a class that has another error. */
-    SourceCompiler thorough() {
+    SourceCompiler reportingAllErrors() {
         return new SourceCompiler(
                 libraries,
                 Stream.concat(options.stream(), Stream.of("--should-stop=ifError=FLOW", "-Xmaxerrs", "100"))
@@ -145,13 +145,13 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
                     .toList());
         }
 
-        private String inserted() {
+        private String insertedHeader() {
             return (packageEnd == 0 ? "package " + SNIPPET_PACKAGE + ";" : "") + String.join("", imports);
         }
 
         @Override
         public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return new StringBuilder(file.text()).insert(packageEnd, inserted());
+            return new StringBuilder(file.text()).insert(packageEnd, insertedHeader());
         }
 
         /** Course websites rename uploaded files, so a public class may be in a file of any name. */
@@ -172,7 +172,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
             return (int)
                     (position <= packageEnd
                             ? position
-                            : Math.max(packageEnd, position - inserted().length()));
+                            : Math.max(packageEnd, position - insertedHeader().length()));
         }
     }
 }

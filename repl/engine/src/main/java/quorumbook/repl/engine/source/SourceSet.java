@@ -16,17 +16,17 @@ record SourceSet(String input, JavaSources sources) {
         return sources.typeNames();
     }
 
-    JavaFile first() {
+    JavaFile firstFile() {
         return sources.files().get(0);
     }
 
     /** Whether this set is a new version of the program in {@code earlier}, and not another program that shares a class with it. */
     boolean replaces(SourceSet earlier) {
-        List<String> own = first().typeNames();
-        List<String> others = earlier.first().typeNames();
-        boolean isSameFile =
-                sources.isMarked() && first().name().equals(earlier.first().name());
-        return own.containsAll(others) || (isSameFile && !Collections.disjoint(own, others));
+        List<String> ownTypes = firstFile().typeNames();
+        List<String> earlierTypes = earlier.firstFile().typeNames();
+        boolean isSameFile = sources.isMarked()
+                && firstFile().name().equals(earlier.firstFile().name());
+        return ownTypes.containsAll(earlierTypes) || (isSameFile && !Collections.disjoint(ownTypes, earlierTypes));
     }
 
     /** Whether this set and {@code other} declare a type with the same name but different code. */
