@@ -34,7 +34,7 @@ public final class BackgroundJobs implements AutoCloseable {
      * @throws IllegalArgumentException if it cannot be started; the message is for the learner
      */
     public synchronized int start(String command, Function<Output, JobProcess> processFactory) {
-        if (running().size() == MAX_JOBS) {
+        if (runningCommands().size() == MAX_JOBS) {
             throw new IllegalArgumentException(Message.of(
                     "At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MAX_JOBS));
         }
@@ -47,13 +47,13 @@ public final class BackgroundJobs implements AutoCloseable {
 
     /** If no job runs, gives the next job the number 1, so that a lesson's {@code kill %1} works each time. */
     public synchronized void reuseNumbers() {
-        if (running().isEmpty()) {
+        if (runningCommands().isEmpty()) {
             lastNumber = 0;
         }
     }
 
     /** The command of each job, in the order of their numbers. Any thread may call it, and it never blocks. */
-    public Map<Integer, String> running() {
+    public Map<Integer, String> runningCommands() {
         Map<Integer, String> commands = new TreeMap<>();
         jobs.forEach((number, job) -> {
             if (job.isRunning()) {
@@ -84,8 +84,8 @@ public final class BackgroundJobs implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (!screen.isAttended() && !running().isEmpty()) {
-                Eventually.holds(WAIT_AFTER_SCRIPT, () -> running().isEmpty());
+            if (!screen.isAttended() && !runningCommands().isEmpty()) {
+                Eventually.holds(WAIT_AFTER_SCRIPT, () -> runningCommands().isEmpty());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -49,20 +49,20 @@ final class Grep implements LineFilter {
     }
 
     static Grep of(List<String> arguments) {
-        Options known = new Options();
-        List.of("e", "A", "B", "C").forEach(option -> known.addOption(option, true, ""));
-        List.of("c", "i", "v", "w", "E", "F").forEach(flag -> known.addOption(flag, false, ""));
+        Options supportedOptions = new Options();
+        List.of("e", "A", "B", "C").forEach(option -> supportedOptions.addOption(option, true, ""));
+        List.of("c", "i", "v", "w", "E", "F").forEach(flag -> supportedOptions.addOption(flag, false, ""));
         try {
-            CommandLine options = new DefaultParser().parse(known, arguments.toArray(String[]::new));
+            CommandLine options = new DefaultParser().parse(supportedOptions, arguments.toArray(String[]::new));
             List<String> patterns = new ArrayList<>(options.getArgList());
             if (patterns.size() != (options.hasOption("e") ? 0 : 1)) {
                 throw Pipeline.unsupported("grep takes one pattern and no file");
             }
             Optional.ofNullable(options.getOptionValues("e")).map(List::of).ifPresent(patterns::addAll);
-            String any =
+            String alternatives =
                     patterns.stream().map(each -> toJavaRegex(each, options)).collect(Collectors.joining("|"));
-            String whole = options.hasOption("w") ? "(?<!\\w)(?:" + any + ")(?!\\w)" : any;
-            return new Grep(Pattern.compile(whole, options.hasOption("i") ? Pattern.CASE_INSENSITIVE : 0), options);
+            String regex = options.hasOption("w") ? "(?<!\\w)(?:" + alternatives + ")(?!\\w)" : alternatives;
+            return new Grep(Pattern.compile(regex, options.hasOption("i") ? Pattern.CASE_INSENSITIVE : 0), options);
         } catch (ParseException e) {
             throw Pipeline.unsupported("grep has only the options -c -e -i -v -w -A -B -C -E -F here");
         } catch (PatternSyntaxException e) {
@@ -95,9 +95,9 @@ final class Grep implements LineFilter {
     public void accept(String line, Consumer<String> next) {
         stepsLeft += STEPS_PER_CHARACTER * line.length();
         if (matches(line) != options.hasOption("v")) {
-            count.ifPresentOrElse(counter -> counter.accept(line, next), () -> context.match(line, next));
+            count.ifPresentOrElse(counter -> counter.accept(line, next), () -> context.acceptMatch(line, next));
         } else {
-            context.other(line, next);
+            context.acceptNonMatch(line, next);
         }
     }
 

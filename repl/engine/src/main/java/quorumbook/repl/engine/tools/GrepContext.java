@@ -6,39 +6,39 @@ import java.util.function.Consumer;
 
 /** Prints grep's matches with the lines around them, for {@code -A}, {@code -B} and {@code -C}. */
 final class GrepContext {
-    private final int before;
-    private final int after;
-    private final Deque<String> held = new ArrayDeque<>();
-    private int afterLeft;
+    private final int linesBefore;
+    private final int linesAfter;
+    private final Deque<String> pendingLines = new ArrayDeque<>();
+    private int remainingLinesAfter;
     private boolean hasPrinted;
     private boolean hasGap;
 
-    GrepContext(int before, int after) {
-        this.before = before;
-        this.after = after;
+    GrepContext(int linesBefore, int linesAfter) {
+        this.linesBefore = linesBefore;
+        this.linesAfter = linesAfter;
     }
 
-    void match(String line, Consumer<String> next) {
-        if (hasPrinted && hasGap && before + after > 0) {
+    void acceptMatch(String line, Consumer<String> next) {
+        if (hasPrinted && hasGap && linesBefore + linesAfter > 0) {
             next.accept("--");
         }
-        held.forEach(next);
-        held.clear();
+        pendingLines.forEach(next);
+        pendingLines.clear();
         next.accept(line);
-        afterLeft = after;
+        remainingLinesAfter = linesAfter;
         hasPrinted = true;
         hasGap = false;
     }
 
-    void other(String line, Consumer<String> next) {
-        if (afterLeft > 0) {
-            afterLeft--;
+    void acceptNonMatch(String line, Consumer<String> next) {
+        if (remainingLinesAfter > 0) {
+            remainingLinesAfter--;
             next.accept(line);
             return;
         }
-        held.add(line);
-        if (held.size() > before) {
-            held.remove();
+        pendingLines.add(line);
+        if (pendingLines.size() > linesBefore) {
+            pendingLines.remove();
             hasGap = true;
         }
     }

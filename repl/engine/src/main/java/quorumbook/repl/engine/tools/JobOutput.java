@@ -20,15 +20,15 @@ import quorumbook.repl.engine.Output;
  * shown.
  */
 final class JobOutput implements Output {
-    private static final int LONGEST_LINE = 1 << 16;
+    private static final int MAX_LINE_LENGTH = 1 << 16;
 
     /** Notices that a job omits. They are about reusing a stopped program, and a stopped job is never reused. */
-    private static final List<String> ONLY_FOR_THE_PROMPT =
+    private static final List<String> OMITTED_NOTICES =
             List.of(Notice.FIELDS_RESET.template(), Notice.CLIENTS_CLOSED.template());
 
     private static final int MAX_REPEATS = 3;
-    private static final long REPEAT_NANOS = Duration.ofSeconds(3).toNanos();
-    private static final int LONGEST_CYCLE = 20;
+    private static final long REPEAT_WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final int MAX_DISTINCT_RECENT_LINES = 20;
 
     private static final int COLUMNS = 80;
     private static final int ROWS_PER_INPUT = 10;
@@ -42,16 +42,16 @@ final class JobOutput implements Output {
     // All guarded by this.
     private final StringBuilder partialOut = new StringBuilder();
     private final StringBuilder partialErr = new StringBuilder();
-    private final Map<String, Seen> recent = new HashMap<>();
-    private final Deque<String> latest = new ArrayDeque<>();
+    private final Map<String, RecentLine> recentLines = new HashMap<>();
+    private final Deque<String> latestLines = new ArrayDeque<>();
     private boolean isSuppressingRepeats;
-    private int input;
+    private int lastInputCount;
     private int freeRows = ROWS_PER_INPUT;
     private boolean hasOverflowed;
     private boolean hasHiddenLines;
 
     /** @param times how often this line has appeared since the job last printed a line that was not a repeat */
-    private record Seen(long times, long nanos) {}
+    private record RecentLine(long times, long nanos) {}
 
     JobOutput(int number, Output screen, LongSupplier nanoTime) {
         this.number = number;
@@ -88,8 +88,8 @@ final class JobOutput implements Output {
     /** Shows an event, such as a program's {@code report}, regardless of the row limit, as lessons tell the learner to wait for it. */
     @Override
     public synchronized void event(String sentence) {
-        followInputs();
-        if (!ONLY_FOR_THE_PROMPT.contains(sentence) && !suppressesAsRepeat(sentence)) {
+        resetAfterNewInput();
+        if (!OMITTED_NOTICES.contains(sentence) && !suppressesAsRepeat(sentence)) {
             screen.event(Texts.of("[{0}] {1}", number, sentence));
         }
     }
@@ -107,14 +107,14 @@ final class JobOutput implements Output {
     /** Shows the latest printed lines, if any line was hidden. */
     synchronized void showHiddenLines() {
         if (hasHiddenLines) {
-            screen.out(String.join("", latest));
-            latest.clear();
+            screen.out(String.join("", latestLines));
+            latestLines.clear();
             hasHiddenLines = false;
         }
     }
 
     private void printWholeLines(StringBuilder text, Consumer<String> stream) {
-        int end = text.length() > LONGEST_LINE ? text.length() : text.lastIndexOf("\n") + 1;
+        int end = text.length() > MAX_LINE_LENGTH ? text.length() : text.lastIndexOf("\n") + 1;
         text.substring(0, end).lines().forEach(line -> print(line, stream));
         text.delete(0, end);
     }
@@ -125,10 +125,10 @@ final class JobOutput implements Output {
             stream.accept(numbered);
             return;
         }
-        followInputs();
-        latest.add(numbered);
-        if (latest.size() > KEPT_LINES) {
-            latest.remove();
+        resetAfterNewInput();
+        latestLines.add(numbered);
+        if (latestLines.size() > KEPT_LINES) {
+            latestLines.remove();
         }
         if (freeRows <= 0) {
             overflow();
@@ -152,13 +152,13 @@ final class JobOutput implements Output {
     }
 
     /** Gives the job new rows after each input. It also forgets recent lines, because a repeated line may be a reaction to the input. */
-    private void followInputs() {
-        if (input != screen.inputCount()) {
-            input = screen.inputCount();
+    private void resetAfterNewInput() {
+        if (lastInputCount != screen.inputCount()) {
+            lastInputCount = screen.inputCount();
             freeRows = hasOverflowed ? ROWS_AFTER_OVERFLOW : ROWS_PER_INPUT;
             hasOverflowed = false;
             if (!isSuppressingRepeats) {
-                recent.clear();
+                recentLines.clear();
             }
         }
     }
@@ -169,17 +169,17 @@ final class JobOutput implements Output {
      */
     private boolean suppressesAsRepeat(String line) {
         long now = nanoTime.getAsLong();
-        recent.values().removeIf(seen -> now - seen.nanos() > REPEAT_NANOS);
-        if (recent.size() > LONGEST_CYCLE) {
-            recent.clear();
+        recentLines.values().removeIf(seen -> now - seen.nanos() > REPEAT_WINDOW_NANOS);
+        if (recentLines.size() > MAX_DISTINCT_RECENT_LINES) {
+            recentLines.clear();
         }
-        if (!recent.containsKey(line)) {
+        if (!recentLines.containsKey(line)) {
             // A line that recurs between new lines, such as a separator, is not a repeat, so a new line resets all
             // counts.
-            recent.replaceAll((any, seen) -> new Seen(0, seen.nanos()));
+            recentLines.replaceAll((any, seen) -> new RecentLine(0, seen.nanos()));
         }
-        long times = recent.getOrDefault(line, new Seen(0, now)).times() + 1;
-        recent.put(line, new Seen(times, now));
+        long times = recentLines.getOrDefault(line, new RecentLine(0, now)).times() + 1;
+        recentLines.put(line, new RecentLine(times, now));
         if (times > MAX_REPEATS && !isSuppressingRepeats) {
             screen.event(Texts.of("[{0}] Further repeats are not shown.", number));
         }

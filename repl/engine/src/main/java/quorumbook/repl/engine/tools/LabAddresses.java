@@ -43,11 +43,11 @@ public final class LabAddresses {
         for (int at = 0; at < typed.size(); at++) {
             Matcher joined = OPTION_WITH_VALUE.matcher(typed.get(at));
             if (joined.matches()) {
-                arguments.add(String.join("", mapped(joined.group(1), joined.group(2), brokers, notes)));
+                arguments.add(String.join("", rewriteOption(joined.group(1), joined.group(2), brokers, notes)));
             } else if (OPTION.matcher(typed.get(at)).matches()
                     && at + 1 < typed.size()
                     && isAddress(typed.get(at + 1))) {
-                arguments.addAll(mapped(typed.get(at), typed.get(++at), brokers, notes));
+                arguments.addAll(rewriteOption(typed.get(at), typed.get(++at), brokers, notes));
             } else {
                 arguments.add(typed.get(at));
             }
@@ -59,7 +59,7 @@ public final class LabAddresses {
         return value.contains(":") && !value.startsWith("-");
     }
 
-    private static List<String> mapped(String option, String typed, String brokers, Consumer<String> notes) {
+    private static List<String> rewriteOption(String option, String typed, String brokers, Consumer<String> notes) {
         String addresses = isAddress(typed) ? replace(typed, brokers) : typed;
         if (addresses.equals(typed)) {
             return List.of(option, typed);
@@ -95,15 +95,15 @@ public final class LabAddresses {
         if (found.isEmpty()) {
             return Stream.of(address);
         }
-        TutorialAddress usual = found.get();
-        String local = "127.0.0.1:" + usual.port();
+        TutorialAddress tutorialAddress = found.get();
+        String local = "127.0.0.1:" + tutorialAddress.port();
         // The playground's first server listens on the default port. That port means all servers, unless the server's
         // exact address is typed.
-        boolean isRandomPort = usual.isLocal() && usual.port() >= PortRange.ANY.first();
+        boolean isRandomPort = tutorialAddress.isLocal() && tutorialAddress.port() >= PortRange.ANY.first();
         if (servers.contains(address) || (isRandomPort && servers.contains(local))) {
             return Stream.of(local);
         }
-        int number = usual.number();
+        int number = tutorialAddress.number();
         return number >= 1 && number <= servers.size() ? Stream.of(servers.get(number - 1)) : servers.stream();
     }
 }

@@ -73,11 +73,11 @@ public final class Pipes implements Output {
         }
     }
 
-    private int run(FilterChain started, Tool tool) throws InterruptedException {
-        filterChain = Optional.of(started);
+    private int run(FilterChain chain, Tool tool) throws InterruptedException {
+        filterChain = Optional.of(chain);
         try {
             int status = tool.run();
-            started.end();
+            chain.end();
             return status;
         } finally {
             filterChain = Optional.empty();

@@ -47,6 +47,6 @@ final class JobOrServer {
 
     private static boolean isJob(String word, AttemptSession session) {
         return word.matches("\\d{1,9}")
-                && session.interpreters().tools().jobs().running().containsKey(Integer.parseInt(word));
+                && session.interpreters().tools().jobs().runningCommands().containsKey(Integer.parseInt(word));
     }
 }

@@ -35,7 +35,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
             jobs.showHiddenLines();
         }
         Optional<LearnerJava> java = session.interpreters().javaWithThreads();
-        if (jobs.running().isEmpty() && java.isEmpty()) {
+        if (jobs.runningCommands().isEmpty() && java.isEmpty()) {
             return Reply.done(
                     Page.of(
                             Span.faint(
@@ -43,7 +43,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
         }
         Page.Builder page = Page.builder();
         if (arguments.isEmpty()) {
-            jobs.running().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
+            jobs.runningCommands().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {
             jobs.stopAll();

@@ -18,7 +18,7 @@ final class StatusLine {
     static Status of(String name, AttemptSession session) {
         List<Span> servers = new ArrayList<>();
         // The jobs come before the servers, because a narrow terminal truncates the line.
-        int jobs = session.interpreters().tools().jobs().running().size();
+        int jobs = session.interpreters().tools().jobs().runningCommands().size();
         if (jobs > 0) {
             servers.add(Span.strong(jobs == 1 ? Texts.of("1 job") : Texts.of("{0} jobs", jobs)));
         }

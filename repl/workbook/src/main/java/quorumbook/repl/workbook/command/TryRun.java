@@ -179,7 +179,7 @@ final class TryRun implements Reply.Scripts {
     }
 
     private boolean hasJobs() {
-        return !session.interpreters().tools().jobs().running().isEmpty();
+        return !session.interpreters().tools().jobs().runningCommands().isEmpty();
     }
 
     private void showException(int line) {

@@ -68,7 +68,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     /** The command of each running job, by its number. */
     Map<Integer, String> jobs() {
-        return workbook.session().interpreters().tools().jobs().running();
+        return workbook.session().interpreters().tools().jobs().runningCommands();
     }
 
     @Override
