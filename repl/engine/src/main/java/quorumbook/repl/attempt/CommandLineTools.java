@@ -117,7 +117,7 @@ public final class CommandLineTools {
         ShellCommand command = new ShellCommand(withBrokerFiles(line.command()), input);
         kafkaIsRunning = true;
         try {
-            return pipes.run(line, () -> kafka.run(command), kafka::outputIsEnough) == 0;
+            return pipes.run(line, () -> kafka.run(command), kafka::onEnoughOutput) == 0;
         } finally {
             kafkaIsRunning = false;
         }
@@ -171,7 +171,7 @@ public final class CommandLineTools {
 
     /** Removes and returns the lines that the user typed as input for the last Kafka tool. */
     public List<String> takeTypedInput() {
-        return kafka.takeTyped();
+        return kafka.takeTypedLines();
     }
 
     /** Interrupts a running Kafka tool, and returns whether there was one. ZooKeeper's shell stops when its thread is interrupted. */

@@ -10,10 +10,10 @@ import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
 
 /** A console consumer that was started with {@code &}. */
-public record ConsumerJob(Pipeline line, Pipes pipes, KafkaTools tools) implements JobProcess {
+public record ConsumerJob(Pipeline pipeline, Pipes pipes, KafkaTools tools) implements JobProcess {
     /** @throws IllegalArgumentException if the line runs another tool; the message is for the learner */
-    public static ConsumerJob of(Pipeline line, String brokers, KafkaTools foreground, Output output) {
-        if (KafkaTool.named(line.command().split("\\s", 2)[0])
+    public static ConsumerJob of(Pipeline pipeline, String brokers, KafkaTools foreground, Output output) {
+        if (KafkaTool.named(pipeline.command().split("\\s", 2)[0])
                 .filter(KafkaTool::isConsumer)
                 .isEmpty()) {
             throw new IllegalArgumentException(
@@ -22,13 +22,15 @@ public record ConsumerJob(Pipeline line, Pipes pipes, KafkaTools tools) implemen
         Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools tools = foreground.inAnotherJvm(pipes);
         tools.connect(brokers);
-        return new ConsumerJob(line, pipes, tools);
+        return new ConsumerJob(pipeline, pipes, tools);
     }
 
     @Override
     public void run() throws InterruptedException {
         pipes.run(
-                line, () -> tools.run(new ShellCommand(line.command(), Optional.of(List.of()))), tools::outputIsEnough);
+                pipeline,
+                () -> tools.run(new ShellCommand(pipeline.command(), Optional.of(List.of()))),
+                tools::onEnoughOutput);
     }
 
     @Override

@@ -9,7 +9,7 @@ import quorumbook.labs.kit.Message;
 final class KafkaSuccessors {
     private static final String TOOLS = "org.apache.kafka.tools.";
 
-    private static final Map<String, String> CLASSES = Map.of(
+    private static final Map<String, String> MOVED_CLASSES = Map.of(
             "kafka.tools.DefaultMessageFormatter", TOOLS + "consumer.DefaultMessageFormatter",
             "kafka.tools.LoggingMessageFormatter", TOOLS + "consumer.LoggingMessageFormatter",
             "kafka.tools.NoOpMessageFormatter", TOOLS + "consumer.NoOpMessageFormatter",
@@ -37,7 +37,7 @@ final class KafkaSuccessors {
     private KafkaSuccessors() {}
 
     /** Advice for a command line that names a tool or a class that cannot run here, with its successor if that is known. */
-    static Optional<String> ofCommand(List<String> words) {
+    static Optional<String> adviceForCommand(List<String> words) {
         String script = words.isEmpty() ? "" : KafkaTool.plainName(words.get(0));
         if (script.equals("kafka-run-class")) {
             return Optional.of(words.stream()
@@ -48,26 +48,26 @@ final class KafkaSuccessors {
                     .orElse("There is no kafka-run-class here. Type kafka- and Tab to list the tools."));
         }
         if (REMOVED_TOOLS.containsKey(script)) {
-            return Optional.of(removed(script, REMOVED_TOOLS.get(script)));
+            return Optional.of(removalMessage(script, REMOVED_TOOLS.get(script)));
         }
         for (int at = 1; at < words.size(); at++) {
             String[] option = (words.get(at).contains("=") ? words.get(at) : words.get(at - 1) + "=" + words.get(at))
                     .split("=", 2);
             String name = option[1].replace("\\$", "$");
-            if (List.of("--formatter", "--line-reader").contains(option[0]) && CLASSES.containsKey(name)) {
-                return Optional.of(removed(name, CLASSES.get(name)));
+            if (List.of("--formatter", "--line-reader").contains(option[0]) && MOVED_CLASSES.containsKey(name)) {
+                return Optional.of(removalMessage(name, MOVED_CLASSES.get(name)));
             }
         }
         return Optional.empty();
     }
 
     /** Advice for an option that a tool has rejected, if Kafka has removed that option. */
-    static Optional<String> ofOption(String option) {
+    static Optional<String> adviceForOption(String option) {
         return switch (option) {
             case "--zookeeper", "--broker-list", "--authorizer", "--authorizer-properties" ->
                 Optional.of("--bootstrap-server has taken its place, and here you can leave that out.");
-            case "--whitelist" -> Optional.of(removed(option, "--include"));
-            case "--topic-white-list" -> Optional.of(removed(option, "--topics-include"));
+            case "--whitelist" -> Optional.of(removalMessage(option, "--include"));
+            case "--topic-white-list" -> Optional.of(removalMessage(option, "--topics-include"));
             case "--new-consumer", "--new-producer", "--threads", "--num-fetch-threads", "--zk-tls-config-file" ->
                 Optional.of("Kafka 4 no longer needs it, so leave it out.");
             default -> Optional.empty();
@@ -83,7 +83,7 @@ final class KafkaSuccessors {
                 .or(() -> Optional.ofNullable(REMOVED_TOOLS.get(simple)));
     }
 
-    private static String removed(String old, String successor) {
+    private static String removalMessage(String old, String successor) {
         return Message.of("Kafka 4 no longer has {0}. Use {1}.", old, successor);
     }
 }

@@ -49,12 +49,12 @@ public final class KafkaTools implements AutoCloseable {
     private final Supplier<JvmSpec> spec;
     private final ToolsJvmCache jvmCache;
     private final Output output;
-    private final ScheduledExecutorService clock = DaemonThreads.scheduler("kafka-tools-clock", 1);
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("kafka-tools-clock", 1);
     private volatile String brokers = "";
     private volatile ToolInput input = ToolInput.ofLines(List.of());
     private volatile ToolErrors errors = new ToolErrors("");
-    private volatile Optional<MixedOutput> mixed = Optional.empty();
-    private volatile Optional<KafkaTool> current = Optional.empty();
+    private volatile Optional<MixedOutput> mixedOutput = Optional.empty();
+    private volatile Optional<KafkaTool> currentTool = Optional.empty();
     private volatile boolean running;
     private volatile boolean stopped;
     private volatile boolean hasEnoughOutput;
@@ -122,8 +122,8 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     /** Creates another instance with its own JVM, so that two tools can run at the same time. */
-    public KafkaTools inAnotherJvm(Output other) {
-        return new KafkaTools(spec, ToolsJvmCache.none(), other);
+    public KafkaTools inAnotherJvm(Output otherOutput) {
+        return new KafkaTools(spec, ToolsJvmCache.none(), otherOutput);
     }
 
     /** Sets the brokers that later tools connect to. The string is empty if the cluster has no brokers. */
@@ -133,7 +133,7 @@ public final class KafkaTools implements AutoCloseable {
 
     /** Starts the tools' JVM so that the first tool need not wait for it. */
     public void warmUp() {
-        ready();
+        readyJvm();
     }
 
     /** The names of the tools, sorted. */
@@ -162,31 +162,31 @@ public final class KafkaTools implements AutoCloseable {
         input = command.input()
                 .map(ToolInput::ofLines)
                 .orElseGet(() -> ToolInput.interactive(() -> output.readLine(prompts ? ">" : "")));
-        Optional<String> successor = KafkaSuccessors.ofCommand(words);
+        Optional<String> successor = KafkaSuccessors.adviceForCommand(words);
         if (successor.isPresent()) {
             output.err(quorumbook.labs.kit.Message.of("{0}\n", successor.get()));
             return 1;
         }
         if (tool.isEmpty()) {
-            return unknown(words.isEmpty() ? "" : words.get(0));
+            return reportUnknownTool(words.isEmpty() ? "" : words.get(0));
         }
         List<String> typed = words.subList(1, words.size());
         List<String> notes = new ArrayList<>();
-        List<String> given = LabAddresses.inKafkaArguments(typed, brokers, notes::add);
-        if (brokers.isEmpty() && (tool.get().lacksAddress(given) || !given.equals(typed))) {
+        List<String> mappedArguments = LabAddresses.inKafkaArguments(typed, brokers, notes::add);
+        if (brokers.isEmpty() && (tool.get().lacksAddress(mappedArguments) || !mappedArguments.equals(typed))) {
             output.err("This cluster has no Kafka.\n");
             return 1;
         }
         notes.forEach(note -> output.err(Texts.of("{0}\n", note)));
-        List<String> all = tool.get().withBrokerAddresses(given, brokers);
+        List<String> all = tool.get().withBrokerAddresses(mappedArguments, brokers);
         List<String> arguments = output.isAttended() ? all : tool.get().withIdleTimeout(all);
         errors = new ToolErrors(tool.get().name());
         if (typed.isEmpty() || typed.stream().anyMatch(word -> word.matches("--?h(?:elp)?"))) {
             errors.showOptions();
         }
-        mixed = tool.filter(KafkaTool::printsTracesOnStandardOutput)
+        mixedOutput = tool.filter(KafkaTool::printsTracesOnStandardOutput)
                 .map(any -> new MixedOutput(output::out, text -> printErrors(errors.filter(text))));
-        current = tool;
+        currentTool = tool;
         stopped = false;
         hasEnoughOutput = false;
         running = true;
@@ -198,7 +198,7 @@ public final class KafkaTools implements AutoCloseable {
             return hasEnoughOutput ? 0 : status;
         } finally {
             running = false;
-            mixed.ifPresent(MixedOutput::end);
+            mixedOutput.ifPresent(MixedOutput::end);
             printErrors(errors.end());
             if (!stopped && !errors.trace().isEmpty()) {
                 output.stackTrace(errors.trace());
@@ -212,21 +212,21 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     /** Called when no more output is needed, as after {@code head}. A consumer is stopped, and any other tool finishes its work. */
-    public void outputIsEnough() {
-        if (current.filter(KafkaTool::isConsumer).isPresent()) {
+    public void onEnoughOutput() {
+        if (currentTool.filter(KafkaTool::isConsumer).isPresent()) {
             hasEnoughOutput = true;
             interrupt();
         }
     }
 
     /** The lines that the user typed as input to the last tool. */
-    public List<String> typed() {
-        return List.copyOf(input.typed());
+    public List<String> typedLines() {
+        return List.copyOf(input.typedLines());
     }
 
-    /** Returns and clears the {@link #typed} lines. Otherwise a command line that is refused early would seem to have those lines. */
-    public List<String> takeTyped() {
-        List<String> lines = typed();
+    /** Returns and clears the {@link #typedLines} lines. Otherwise a command line that is refused early would seem to have those lines. */
+    public List<String> takeTypedLines() {
+        List<String> lines = typedLines();
         input = ToolInput.ofLines(List.of());
         return lines;
     }
@@ -241,13 +241,13 @@ public final class KafkaTools implements AutoCloseable {
         stopped = true;
         child.get().stop();
         ScheduledFuture<?> unused =
-                clock.schedule(() -> killIfRunning(child.get()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
+                scheduler.schedule(() -> killIfRunning(child.get()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
         return true;
     }
 
     @Override
     public synchronized void close() {
-        clock.shutdownNow();
+        scheduler.shutdownNow();
         if (running) {
             mayHaveRunningClients = true;
             jvm.map(ToolsJvm::jvm).ifPresent(child -> child.kill(KillReason.CLOSED));
@@ -281,7 +281,7 @@ public final class KafkaTools implements AutoCloseable {
     }
 
     private ChildJvm jvmWithBrokerAccess() throws JvmExitedException {
-        ChildJvm child = ready();
+        ChildJvm child = readyJvm();
         child.allowAddresses(
                 Arrays.stream(brokers.split(","))
                         .filter(address -> !address.isEmpty())
@@ -309,7 +309,7 @@ public final class KafkaTools implements AutoCloseable {
         return 1;
     }
 
-    private synchronized ChildJvm ready() {
+    private synchronized ChildJvm readyJvm() {
         if (jvm.filter(each -> each.jvm().isAlive()).isEmpty()) {
             ToolListener listener = new ToolListener();
             jvm = Optional.of(jvmCache.take()
@@ -325,7 +325,7 @@ public final class KafkaTools implements AutoCloseable {
         }
     }
 
-    private int unknown(String name) {
+    private int reportUnknownTool(String name) {
         List<String> nearest = Nearest.of(name, names());
         output.err(Texts.of(
                 "{0} is not one of Kafka's tools here. {1}\n",
@@ -340,7 +340,7 @@ public final class KafkaTools implements AutoCloseable {
         @Override
         public void out(String text) {
             if (running) {
-                mixed.ifPresentOrElse(both -> both.accept(text), () -> output.out(text));
+                mixedOutput.ifPresentOrElse(splitter -> splitter.accept(text), () -> output.out(text));
             }
         }
 
@@ -353,7 +353,7 @@ public final class KafkaTools implements AutoCloseable {
 
         @Override
         public Optional<String> readLine() {
-            return input.next().get();
+            return input.nextLine().get();
         }
 
         @Override

@@ -7,7 +7,7 @@ final class MixedOutput {
     private final Consumer<String> results;
     private final Consumer<String> errors;
     // Guarded by this.
-    private final StringBuilder unfinished = new StringBuilder();
+    private final StringBuilder partialLine = new StringBuilder();
     private boolean hasFailed;
 
     MixedOutput(Consumer<String> results, Consumer<String> errors) {
@@ -17,17 +17,17 @@ final class MixedOutput {
 
     /** Passes on the lines that the text completes. */
     synchronized void accept(String text) {
-        unfinished.append(text);
-        int end = unfinished.lastIndexOf("\n") + 1;
-        for (String line : unfinished.substring(0, end).lines().toList()) {
+        partialLine.append(text);
+        int end = partialLine.lastIndexOf("\n") + 1;
+        for (String line : partialLine.substring(0, end).lines().toList()) {
             hasFailed |= line.startsWith("Error: ") || line.startsWith("Error while executing ");
             (hasFailed ? errors : results).accept(line + "\n");
         }
-        unfinished.delete(0, end);
+        partialLine.delete(0, end);
     }
 
     synchronized void end() {
-        if (!unfinished.isEmpty()) {
+        if (!partialLine.isEmpty()) {
             accept("\n");
         }
     }

@@ -87,7 +87,7 @@ final class ToolErrors {
         }
         Matcher position = JSON_POSITION.matcher(line);
         if (position.matches()) {
-            return position(position.group(1), position.group(2));
+            return describePosition(position.group(1), position.group(2));
         }
         if (unknown.matches()) {
             // Hide the rest, which is a stack trace or a hundred lines of help that would push this line off the
@@ -106,10 +106,10 @@ final class ToolErrors {
             return show(line);
         }
         addToTrace(line);
-        return exception(thrown.group(1), thrown.group(2));
+        return describeException(thrown.group(1), thrown.group(2));
     }
 
-    private String position(String line, String column) {
+    private String describePosition(String line, String column) {
         if (hasShownPosition) {
             return "";
         }
@@ -117,7 +117,7 @@ final class ToolErrors {
         return Message.of("{0}\n", Message.of("The parser stopped at line {0}, column {1} of the JSON.", line, column));
     }
 
-    private String exception(String name, String message) {
+    private String describeException(String name, String message) {
         if (message.isEmpty()) {
             return show(name);
         }
@@ -130,7 +130,7 @@ final class ToolErrors {
     }
 
     private String suggestionFor(String option) {
-        Optional<String> successor = KafkaSuccessors.ofOption(option);
+        Optional<String> successor = KafkaSuccessors.adviceForOption(option);
         if (successor.isPresent()) {
             return successor.get();
         }

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 /**
  * The standard input of a tool.
  *
- * @param next supplies the next line; empty at the end of the input
- * @param typed the lines that the user has typed so far; empty if the input is not interactive
+ * @param nextLine supplies the next line; empty at the end of the input
+ * @param typedLines the lines that the user has typed so far; empty if the input is not interactive
  */
-record ToolInput(Supplier<Optional<String>> next, List<String> typed) {
+record ToolInput(Supplier<Optional<String>> nextLine, List<String> typedLines) {
     static ToolInput ofLines(List<String> lines) {
         Iterator<String> rest = lines.iterator();
         return new ToolInput(() -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty(), List.of());
@@ -21,12 +21,12 @@ record ToolInput(Supplier<Optional<String>> next, List<String> typed) {
 
     /** @param readLine reads one line from the user */
     static ToolInput interactive(Supplier<Optional<String>> readLine) {
-        List<String> typed = Collections.synchronizedList(new ArrayList<>());
-        Supplier<Optional<String>> next = () -> {
+        List<String> typedLines = Collections.synchronizedList(new ArrayList<>());
+        Supplier<Optional<String>> nextLine = () -> {
             Optional<String> line = readLine.get();
-            line.ifPresent(typed::add);
+            line.ifPresent(typedLines::add);
             return line;
         };
-        return new ToolInput(next, typed);
+        return new ToolInput(nextLine, typedLines);
     }
 }

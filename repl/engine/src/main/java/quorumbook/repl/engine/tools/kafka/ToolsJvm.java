@@ -12,7 +12,7 @@ import quorumbook.repl.engine.launch.LifecycleLog;
 /** A JVM for Kafka's tools, with a replaceable listener, so that another {@link KafkaTools} can reuse the JVM. */
 final class ToolsJvm implements JvmListener {
     private volatile JvmListener listener;
-    private volatile Optional<ChildJvm> started = Optional.empty();
+    private volatile Optional<ChildJvm> childJvm = Optional.empty();
 
     private ToolsJvm(JvmListener listener) {
         this.listener = listener;
@@ -21,7 +21,7 @@ final class ToolsJvm implements JvmListener {
     static ToolsJvm start(JvmSpec spec, JvmListener listener) {
         ToolsJvm tools = new ToolsJvm(listener);
         try {
-            tools.started = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, tools));
+            tools.childJvm = Optional.of(ChildJvm.start(spec, LifecycleLog.Purpose.TOOLS, tools));
             return tools;
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("cannot start the JVM of Kafka's tools: {0}", e.getMessage()), e);
@@ -35,7 +35,7 @@ final class ToolsJvm implements JvmListener {
     }
 
     ChildJvm jvm() {
-        return started.orElseThrow();
+        return childJvm.orElseThrow();
     }
 
     @Override

@@ -16,7 +16,7 @@ class KafkaSuccessorsTest {
         "kafka-preferred-replica-election.sh, kafka-leader-election"
     })
     void oneLineNamesTheSuccessor(String line, String successor) {
-        assertThat(KafkaSuccessors.ofCommand(ShellWords.of(line)).orElseThrow())
+        assertThat(KafkaSuccessors.adviceForCommand(ShellWords.of(line)).orElseThrow())
                 .contains(successor)
                 .hasLineCount(1);
     }

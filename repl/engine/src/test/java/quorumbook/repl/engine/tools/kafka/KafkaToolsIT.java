@@ -91,9 +91,9 @@ final class KafkaToolsIT {
         HEARD.types("one", "two 世界");
         HEARD.endsInput();
         succeeds("kafka-console-producer --topic talk");
-        assertThat(kafka.typed()).containsExactly("one", "two 世界");
+        assertThat(kafka.typedLines()).containsExactly("one", "two 世界");
         succeeds("kafka-console-producer --topic talk <<END\nthree\n\nEND");
-        assertThat(kafka.typed()).isEmpty();
+        assertThat(kafka.typedLines()).isEmpty();
         succeeds("kafka-console-consumer --topic talk --from-beginning --max-messages 4");
         assertThat(out()).contains("one\n").contains("two 世界\n").contains("three\n\n");
         assertThat(err()).contains("Processed a total of 4 messages");
