@@ -47,7 +47,8 @@ public final class CommandLineTools {
         zk.connect(attempt.bench());
         attempt.lab()
                 .zkCommandServer()
-                .ifPresent(server -> zk.useOnly(attempt.cluster().client(server).toString()));
+                .ifPresent(server ->
+                        zk.useOnlyServer(attempt.cluster().client(server).toString()));
         kafka.connect(attempt.cluster().bootstrapServers());
     }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * there and ignore the streams that they are given, so a learner's text would otherwise reach the teacher's terminal.
  */
 final class StrayPrints implements AutoCloseable {
-    private static final ThreadLocal<StrayPrints> CAPTURED = new ThreadLocal<>();
+    private static final ThreadLocal<StrayPrints> ACTIVE_CAPTURE = new ThreadLocal<>();
 
     private final StringBuilder captured = new StringBuilder();
     private final Consumer<String> receiver;
@@ -23,7 +23,7 @@ final class StrayPrints implements AutoCloseable {
     static StrayPrints to(Consumer<String> receiver) {
         install();
         StrayPrints prints = new StrayPrints(receiver);
-        CAPTURED.set(prints);
+        ACTIVE_CAPTURE.set(prints);
         return prints;
     }
 
@@ -46,7 +46,7 @@ final class StrayPrints implements AutoCloseable {
 
     @Override
     public void close() {
-        CAPTURED.remove();
+        ACTIVE_CAPTURE.remove();
         if (!captured.isEmpty()) {
             receiver.accept(captured.toString());
         }
@@ -63,7 +63,7 @@ final class StrayPrints implements AutoCloseable {
 
         @Override
         public void print(@Nullable String text) {
-            StrayPrints prints = CAPTURED.get();
+            StrayPrints prints = ACTIVE_CAPTURE.get();
             if (prints != null && prints.includesPrint) {
                 prints.captured.append(text);
             } else {
@@ -73,7 +73,7 @@ final class StrayPrints implements AutoCloseable {
 
         @Override
         public void println(@Nullable String line) {
-            StrayPrints prints = CAPTURED.get();
+            StrayPrints prints = ACTIVE_CAPTURE.get();
             if (prints == null) {
                 real.println(line);
             } else {

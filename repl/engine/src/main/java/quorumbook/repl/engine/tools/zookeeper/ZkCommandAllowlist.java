@@ -56,9 +56,9 @@ final class ZkCommandAllowlist {
     }
 
     private static Optional<String> refusalOfAddress(String requested, String addresses) {
-        List<String> known = Arrays.asList(addresses.split(","));
+        List<String> allowedAddresses = Arrays.asList(addresses.split(","));
         String withoutChroot = requested.split("/", 2)[0];
-        return known.containsAll(Arrays.asList(withoutChroot.split(",", -1)))
+        return allowedAddresses.containsAll(Arrays.asList(withoutChroot.split(",", -1)))
                 ? Optional.empty()
                 : Optional.of(Texts.of(
                         "A submission that is graded in a sandbox speaks to the servers of its exercise alone, {0}.",

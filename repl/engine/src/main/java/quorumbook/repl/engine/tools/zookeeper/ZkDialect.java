@@ -11,7 +11,7 @@ import quorumbook.repl.engine.tools.LabAddresses;
 
 /** Translates a {@code zk} command from an older tutorial to the current syntax, and warns about words that zkCli silently ignores. */
 final class ZkDialect {
-    private static final Map<String, List<String>> RENAMED =
+    private static final Map<String, List<String>> RENAMED_COMMANDS =
             Map.of("rmr", List.of("deleteall"), "ls2", List.of("ls", "-s"));
 
     private ZkDialect() {}
@@ -26,7 +26,7 @@ final class ZkDialect {
             }
         }
         int command = words.size() > 2 && words.get(0).equals("-server") ? 2 : 0;
-        List<String> renamed = RENAMED.get(words.get(command));
+        List<String> renamed = RENAMED_COMMANDS.get(words.get(command));
         if (renamed != null) {
             notes.accept(Texts.of("{0} is called {1} now.", words.remove(command), String.join(" ", renamed)));
             words.addAll(command, renamed);
@@ -61,7 +61,7 @@ final class ZkDialect {
     }
 
     /** Whether {@code create} would parse the second word of an unquoted value as an ACL, and reject it. */
-    static boolean takesValueForAcl(List<String> words) {
+    static boolean mistakesValueForAcl(List<String> words) {
         List<String> operands =
                 words.stream().dropWhile(word -> !word.startsWith("/")).toList();
         boolean hasLaterOption = operands.stream().anyMatch(word -> word.startsWith("-"));
@@ -72,7 +72,7 @@ final class ZkDialect {
     }
 
     /** A warning if the command has more words after its value, which zkCli probably does not interpret as the learner intends. */
-    static Optional<String> surplusWords(List<String> words) {
+    static Optional<String> warningOnExtraWords(List<String> words) {
         List<String> operands = new ArrayList<>();
         for (int at = 1; at < words.size(); at++) {
             if (words.get(at).matches("-[tv]")) {

@@ -28,9 +28,9 @@ import quorumbook.repl.input.ZkFileLine;
  * Runs ZooKeeper's own tools on the snapshots and transaction logs of the exercise's servers. A data folder may be inside a container, so
  * the tools read copies.
  *
- * @param copies the folder for the copies; empty in the sandbox, where files are not printed
+ * @param copyFolder the folder for the copies; empty in the sandbox, where files are not printed
  */
-public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
+public record ZkFileTools(Attempt attempt, Optional<Path> copyFolder) {
     private static final String FOLDER = "version-2/";
     private static final Pattern PATH =
             Pattern.compile("zk([1-9])(?:/version-2)?(?:/((?:log|snapshot)\\.\\p{XDigit}+)?)?");
@@ -55,7 +55,7 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
     public List<String> run(ZkFileLine line, Runnable whenChanged) {
         return switch (line.tool()) {
             case LIST -> DataFolderListing.of(attempt.cluster(), line.arguments());
-            case LOG -> log(line, whenChanged);
+            case LOG -> runLogTool(line, whenChanged);
             case SNAPSHOT -> {
                 CommandLine options = parse(line, new Options().addOption("d", ""), SNAPSHOT_USAGE);
                 yield print(
@@ -65,7 +65,7 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
         };
     }
 
-    private List<String> log(ZkFileLine line, Runnable whenChanged) {
+    private List<String> runLogTool(ZkFileLine line, Runnable whenChanged) {
         CommandLine options = parse(
                 line,
                 new Options()
@@ -91,10 +91,10 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
 
     private List<String> chop(DataFile file, long zxid) {
         List<String> output = new ArrayList<>();
-        ByteArrayInputStream whole = new ByteArrayInputStream(read(file));
+        ByteArrayInputStream original = new ByteArrayInputStream(read(file));
         ByteArrayOutputStream chopped = new ByteArrayOutputStream();
         try (StrayPrints unused = StrayPrints.allTo(text -> text.lines().forEach(output::add))) {
-            if (!LogChopper.chop(whole, chopped, zxid)) {
+            if (!LogChopper.chop(original, chopped, zxid)) {
                 throw new IllegalArgumentException(Message.of(
                         "Nothing was chopped: {0} is not in {1}, or is its last transaction. A hexadecimal zxid needs its 0x.",
                         Message.hex(zxid), file.name()));
@@ -109,7 +109,7 @@ public record ZkFileTools(Attempt attempt, Optional<Path> copies) {
     }
 
     private List<String> print(DataFile file, Printer printer) {
-        Path folder = copies.orElseThrow(
+        Path folder = copyFolder.orElseThrow(
                 () -> new IllegalArgumentException("A submission in the sandbox cannot print a server's files."));
         byte[] content = read(file);
         List<String> output = new ArrayList<>();

@@ -153,12 +153,12 @@ final class ZkSession implements AutoCloseable {
     }
 
     private void onEvent(WatchedEvent event) {
-        boolean first = connected.getCount() > 0;
+        boolean isBeforeFirstConnection = connected.getCount() > 0;
         if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
             connected.countDown();
         }
-        boolean ofSession = event.getType() == Watcher.Event.EventType.None;
-        if (!closed && !(ofSession && first)) {
+        boolean isSessionEvent = event.getType() == Watcher.Event.EventType.None;
+        if (!closed && !(isSessionEvent && isBeforeFirstConnection)) {
             events.accept(event);
         }
     }

@@ -30,7 +30,7 @@ import quorumbook.repl.engine.Output;
  */
 public final class ZkTool implements AutoCloseable {
     private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(10);
-    private static final long COMPLETION_MILLIS = 400;
+    private static final long COMPLETION_TIMEOUT_MILLIS = 400;
     private static final int SHOWN_HISTORY = 10;
     private static final int FAILED = 1;
     private static final String NO_ZOOKEEPER = "This cluster has no ZooKeeper.";
@@ -82,7 +82,7 @@ public final class ZkTool implements AutoCloseable {
     }
 
     /** Until the next {@link #connect}, a command that needs a new session opens it on this server of the ensemble. */
-    public void useOnly(String address) {
+    public void useOnlyServer(String address) {
         disconnect();
         sessionAddresses = address;
     }
@@ -128,10 +128,10 @@ public final class ZkTool implements AutoCloseable {
         }
         CompletableFuture<List<String>> found = new CompletableFuture<>();
         try {
-            ChildrenCallback callback = (status, of, context, children) ->
+            ChildrenCallback callback = (status, requestedPath, context, children) ->
                     found.complete(Optional.ofNullable(children).orElse(List.of()));
             liveSession().client().getChildren(path, false, callback, path);
-            return found.get(COMPLETION_MILLIS, TimeUnit.MILLISECONDS).stream()
+            return found.get(COMPLETION_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).stream()
                     .sorted()
                     .toList();
         } catch (IOException | IllegalArgumentException | ExecutionException | TimeoutException e) {
@@ -157,7 +157,7 @@ public final class ZkTool implements AutoCloseable {
         boolean isFourLetterWord = FourLetterCommand.matches(typed) && !(confined && isPromptOnly(line));
         if (addresses.isEmpty()
                 && (isFourLetterWord || List.of("connect", "-server").contains(typed.get(0)))) {
-            return failed(NO_ZOOKEEPER);
+            return reportFailure(NO_ZOOKEEPER);
         }
         if (isFourLetterWord) {
             return FourLetterCommand.run(typed, addresses, output) ? 0 : FAILED;
@@ -173,18 +173,18 @@ public final class ZkTool implements AutoCloseable {
         }
         history.add(line.strip());
         CliCommand cli = LazyCommands.COMMANDS.serverCommand("reconfig").orElseThrow();
-        return reconfig.get().run(command, (translated, own) -> {
-            if (!own.awaitConnected(SERVER_TIMEOUT)) {
+        return reconfig.get().run(command, (translated, superuserSession) -> {
+            if (!superuserSession.awaitConnected(SERVER_TIMEOUT)) {
                 throw new Trouble("The leader has not answered. That is not your fault; try it again.");
             }
-            return execute(cli, translated, own);
+            return execute(cli, translated, superuserSession);
         });
     }
 
     private int runAsTyped(String line, List<String> words) throws InterruptedException {
         Optional<String> refusal = confined ? ZkCommandAllowlist.refusal(words, addresses) : Optional.empty();
         if (refusal.isPresent()) {
-            return failed(refusal.get());
+            return reportFailure(refusal.get());
         }
         if (words.get(0).equals("-server") && words.size() > 2) {
             return runInOwnSession(words.get(1), words.subList(2, words.size()));
@@ -247,7 +247,7 @@ public final class ZkTool implements AutoCloseable {
             output.out(line + "\n");
             return run(line);
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            return failed("Command index out of range: redo takes a number that \"zk history\" shows.");
+            return reportFailure("Command index out of range: redo takes a number that \"zk history\" shows.");
         }
     }
 
@@ -258,27 +258,27 @@ public final class ZkTool implements AutoCloseable {
             session = Optional.of(opened);
             return opened.awaitConnected(SERVER_TIMEOUT) ? 0 : reportNoAnswer(opened);
         } catch (IOException | IllegalArgumentException e) {
-            return failed(Texts.of("Cannot connect: {0}", e.getMessage()));
+            return reportFailure(Texts.of("Cannot connect: {0}", e.getMessage()));
         }
     }
 
     private int runServerCommand(List<String> words) throws InterruptedException {
         Optional<CliCommand> command = LazyCommands.COMMANDS.serverCommand(words.get(0));
         if (command.isEmpty()) {
-            return unknown(words.get(0));
+            return reportUnknownCommand(words.get(0));
         }
         if (addresses.isEmpty() && session.isEmpty()) {
-            return failed(NO_ZOOKEEPER);
+            return reportFailure(NO_ZOOKEEPER);
         }
         if (session.filter(before -> !before.isAlive()).isPresent()) {
             output.err(Texts.of("The session before has ended (closed or expired); this is a new one.\n"));
         }
         try {
-            ZkSession open = liveSession();
-            boolean served = open.awaitConnected(SERVER_TIMEOUT) && open.awaitResponse(SERVER_TIMEOUT);
-            return served ? execute(command.get(), words, open) : reportNoAnswer(open);
+            ZkSession openSession = liveSession();
+            boolean served = openSession.awaitConnected(SERVER_TIMEOUT) && openSession.awaitResponse(SERVER_TIMEOUT);
+            return served ? execute(command.get(), words, openSession) : reportNoAnswer(openSession);
         } catch (IOException | IllegalArgumentException e) {
-            return failed(Texts.of("Cannot connect to {0}: {1}", addresses, e.getMessage()));
+            return reportFailure(Texts.of("Cannot connect to {0}: {1}", addresses, e.getMessage()));
         }
     }
 
@@ -286,12 +286,14 @@ public final class ZkTool implements AutoCloseable {
     private int runInOwnSession(String server, List<String> words) throws InterruptedException {
         Optional<CliCommand> command = LazyCommands.COMMANDS.serverCommand(words.get(0));
         if (command.isEmpty()) {
-            return unknown(words.get(0));
+            return reportUnknownCommand(words.get(0));
         }
-        try (ZkSession once = ZkSession.open(server, event -> {})) {
-            return once.awaitConnected(SERVER_TIMEOUT) ? execute(command.get(), words, once) : reportNoAnswer(once);
+        try (ZkSession temporarySession = ZkSession.open(server, event -> {})) {
+            return temporarySession.awaitConnected(SERVER_TIMEOUT)
+                    ? execute(command.get(), words, temporarySession)
+                    : reportNoAnswer(temporarySession);
         } catch (IOException | IllegalArgumentException e) {
-            return failed(Texts.of("Cannot connect to {0}: {1}", server, e.getMessage()));
+            return reportFailure(Texts.of("Cannot connect to {0}: {1}", server, e.getMessage()));
         }
     }
 
@@ -302,22 +304,22 @@ public final class ZkTool implements AutoCloseable {
         return session.orElseThrow();
     }
 
-    private int execute(CliCommand command, List<String> words, ZkSession open) throws InterruptedException {
+    private int execute(CliCommand command, List<String> words, ZkSession openSession) throws InterruptedException {
         ZkErrorOutput errorOutput = new ZkErrorOutput(output);
         try (LinePrintStream out = LinePrintStream.to(output::out);
                 LinePrintStream err = LinePrintStream.to(errorOutput::accept);
                 StrayPrints unused = StrayPrints.to(output::err)) {
             command.setOut(out);
             command.setErr(err);
-            command.setZk(open.client());
+            command.setZk(openSession.client());
             CliCommand parsed = command.parse(words.toArray(String[]::new));
             if (words.get(0).equals("close")) {
                 // zkCli's close command does not report whether a server confirmed the close, and takes a tenth of a
                 // second longer.
                 return closeSession();
             }
-            if (ZkDialect.takesValueForAcl(words)) {
-                return failed(Texts.of("The znode was not created."));
+            if (ZkDialect.mistakesValueForAcl(words)) {
+                return reportFailure(Texts.of("The znode was not created."));
             }
             parsed.exec();
         } catch (CliException e) {
@@ -330,13 +332,13 @@ public final class ZkTool implements AutoCloseable {
                 output.out(e.getMessage() + "\n");
                 return 0;
             }
-            return failed(Optional.ofNullable(e.getMessage()).orElseGet(e::toString));
+            return reportFailure(Optional.ofNullable(e.getMessage()).orElseGet(e::toString));
         } catch (IllegalArgumentException e) {
             // A command failed on an argument that it does not validate, such as a number. zkCli itself would exit
             // here.
-            return failed(e.getMessage() + "\n" + command.getUsageStr().strip());
+            return reportFailure(e.getMessage() + "\n" + command.getUsageStr().strip());
         } finally {
-            ZkDialect.surplusWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
+            ZkDialect.warningOnExtraWords(words).ifPresent(sentence -> output.err(Texts.of("{0}\n", sentence)));
         }
         return errorOutput.hasErrors() ? FAILED : 0;
     }
@@ -355,40 +357,41 @@ public final class ZkTool implements AutoCloseable {
         return statusWithoutAnswer(ending.get());
     }
 
-    private int reportNoAnswer(ZkSession tried) {
-        boolean isLabAddress = Stream.of(addresses.split(",")).anyMatch(tried.addresses()::contains);
+    private int reportNoAnswer(ZkSession triedSession) {
+        boolean isLabAddress = Stream.of(addresses.split(",")).anyMatch(triedSession.addresses()::contains);
         output.err(Texts.of(
                 isLabAddress
                         ? "No server has accepted the client within {1} s. A majority of the servers must run;"
                                 + " /cluster shows which do.\n"
                         : "No server of {0} has taken the session within {1} s. That is not a server of this lab; zk"
                                 + " connect returns to the lab.\n",
-                tried.addresses(),
+                triedSession.addresses(),
                 SERVER_TIMEOUT.toSeconds()));
-        return statusWithoutAnswer(tried);
+        return statusWithoutAnswer(triedSession);
     }
 
     /** The exit status when no server answered. It is an ordinary failure if the learner chose servers other than the exercise's. */
-    private int statusWithoutAnswer(ZkSession tried) {
-        return List.of(addresses, sessionAddresses).contains(tried.addresses()) ? UNANSWERED : FAILED;
+    private int statusWithoutAnswer(ZkSession triedSession) {
+        return List.of(addresses, sessionAddresses).contains(triedSession.addresses()) ? UNANSWERED : FAILED;
     }
 
-    private int unknown(String name) {
+    private int reportUnknownCommand(String name) {
         if (name.equals("multi")) {
-            return failed("zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
+            return reportFailure(
+                    "zkCli has no multi. In Java: zk.multi(List.of(Op.check(path, version), Op.setData(…)))");
         }
         Optional<String> advice = ZkDialect.alternativeTo(name);
         if (advice.isPresent()) {
-            return failed(Texts.of("Command not found: {0}. {1}", name, advice.get()));
+            return reportFailure(Texts.of("Command not found: {0}. {1}", name, advice.get()));
         }
         List<String> nearest = Nearest.of(name, commands());
         String suggestion = nearest.isEmpty()
                 ? "\"zk help\" lists them."
                 : Texts.of("Did you mean {0}?", String.join(", ", nearest));
-        return failed(Texts.of("Command not found: {0}. {1}", name, suggestion));
+        return reportFailure(Texts.of("Command not found: {0}. {1}", name, suggestion));
     }
 
-    private int failed(String sentence) {
+    private int reportFailure(String sentence) {
         output.err(Texts.of("{0}\n", sentence));
         return FAILED;
     }

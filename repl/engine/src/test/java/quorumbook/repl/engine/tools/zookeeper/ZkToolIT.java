@@ -89,7 +89,7 @@ final class ZkToolIT {
     @Test
     void newSessionsUseTheChosenAddressUntilTheNextAttempt() throws InterruptedException {
         // With one server, a chroot path shows which address a session has used.
-        zk.useOnly(live.cluster().connectString() + "/zookeeper");
+        zk.useOnlyServer(live.cluster().connectString() + "/zookeeper");
         assertThat(shown("ls /")).contains("quota");
 
         zk.disconnect();
