@@ -8,7 +8,7 @@ import quorumbook.labs.io.FrameScanner;
  */
 final class RequestCost {
     /** The largest request, in bytes, that costs only its size. The server's heap has room for 500 of these. */
-    private static final int SMALL = 32 * 1024;
+    private static final int MAX_SMALL_REQUEST_BYTES = 32 * 1024;
     /** The default {@code jute.maxbuffer}. The server refuses a longer request without reading it. */
     private static final int MAX_BUFFER = 0xfffff;
     /** The cost of each byte of a large request. */
@@ -21,7 +21,9 @@ final class RequestCost {
         long cost = bytes.length;
         int at = 0;
         while (at < bytes.length) {
-            boolean isLarge = requests.isInPayload() && requests.length() > SMALL && requests.length() <= MAX_BUFFER;
+            boolean isLarge = requests.isInPayload()
+                    && requests.length() > MAX_SMALL_REQUEST_BYTES
+                    && requests.length() <= MAX_BUFFER;
             int piece = requests.take(bytes, at, bytes.length);
             cost += isLarge ? (LARGE_WEIGHT - 1L) * piece : 0;
             at += piece;

@@ -20,7 +20,7 @@ final class RequestThrottle extends FilterOutputStream {
     private static final long MAX_DELAY_MILLIS = 1_000;
 
     private final FrameScanner requests = new FrameScanner();
-    private final Semaphore free = new Semaphore(MAX_IN_FLIGHT);
+    private final Semaphore freeSlots = new Semaphore(MAX_IN_FLIGHT);
 
     RequestThrottle(OutputStream server) {
         super(server);
@@ -28,8 +28,8 @@ final class RequestThrottle extends FilterOutputStream {
 
     /** Frees the slot of one unanswered request. A watch notification also frees a slot, which does no harm. */
     void onResponse() {
-        if (free.availablePermits() < MAX_IN_FLIGHT) {
-            free.release();
+        if (freeSlots.availablePermits() < MAX_IN_FLIGHT) {
+            freeSlots.release();
         }
     }
 
@@ -39,19 +39,19 @@ final class RequestThrottle extends FilterOutputStream {
         int written = from;
         int at = from;
         while (at < end) {
-            if (requests.isAtBoundary() && !free.tryAcquire()) {
+            if (requests.isAtBoundary() && !freeSlots.tryAcquire()) {
                 out.write(bytes, written, at - written);
                 written = at;
-                await();
+                awaitFreeSlot();
             }
             at += requests.take(bytes, at, end);
         }
         out.write(bytes, written, end - written);
     }
 
-    private void await() throws IOException {
+    private void awaitFreeSlot() throws IOException {
         try {
-            boolean unused = free.tryAcquire(MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            boolean unused = freeSlots.tryAcquire(MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a server has to answer");

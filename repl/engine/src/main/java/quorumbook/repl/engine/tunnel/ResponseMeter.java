@@ -9,7 +9,7 @@ import quorumbook.labs.io.FrameScanner;
 /** Counts the responses of a server on one connection, and the bytes of the large ones. */
 final class ResponseMeter extends FilterInputStream {
     /** A response with more bytes than this is large. A program that polls gets many responses, but none of this size. */
-    private static final int LARGE = 32 * 1024;
+    private static final int LARGE_RESPONSE_BYTES = 32 * 1024;
 
     private final FrameScanner responses = new FrameScanner();
     private final Runnable onResponse;
@@ -31,7 +31,7 @@ final class ResponseMeter extends FilterInputStream {
         int end = from + Math.max(0, read);
         int at = from;
         while (at < end) {
-            boolean isLarge = responses.isInPayload() && responses.length() > LARGE;
+            boolean isLarge = responses.isInPayload() && responses.length() > LARGE_RESPONSE_BYTES;
             int piece = responses.take(bytes, at, end);
             at += piece;
             if (isLarge) {

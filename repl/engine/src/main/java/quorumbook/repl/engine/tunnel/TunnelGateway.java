@@ -28,8 +28,8 @@ public final class TunnelGateway {
     private final IntConsumer largeResponses;
     private final Map<Integer, TunnelStream> tunnels = new ConcurrentHashMap<>();
     private final Map<Integer, RequestCost> costs = new ConcurrentHashMap<>();
-    private volatile Set<String> allowed = Set.of();
-    private volatile Set<String> ensemble = Set.of();
+    private volatile Set<String> allowedAddresses = Set.of();
+    private volatile Set<String> zooKeeperAddresses = Set.of();
     private volatile boolean closed;
 
     /** @param largeResponses receives the byte counts of the servers' large responses */
@@ -41,11 +41,11 @@ public final class TunnelGateway {
 
     /** Replaces the allowed addresses, each given as {@code host:port}. {@code zooKeepers} are those that belong to ZooKeeper servers. */
     public void open(Set<String> addresses, Set<String> zooKeepers) throws IOException {
-        ensemble = Set.copyOf(zooKeepers);
-        if (!addresses.equals(allowed)) {
-            allowed = Set.copyOf(addresses);
-            byte[] written = String.join(",", addresses).getBytes(StandardCharsets.UTF_8);
-            frames.write(Channel.TUNNEL, new TunnelPacket(Kind.LISTEN, 0, written).bytes());
+        zooKeeperAddresses = Set.copyOf(zooKeepers);
+        if (!addresses.equals(allowedAddresses)) {
+            allowedAddresses = Set.copyOf(addresses);
+            byte[] addressList = String.join(",", addresses).getBytes(StandardCharsets.UTF_8);
+            frames.write(Channel.TUNNEL, new TunnelPacket(Kind.LISTEN, 0, addressList).bytes());
         }
     }
 
@@ -73,7 +73,7 @@ public final class TunnelGateway {
 
     /** Opens the requested connection if its address is allowed. A connection beyond the limit is reset, as a full server would do. */
     private void accept(int number, String address) {
-        if (!allowed.contains(address) || closed || tunnels.size() >= maxTunnels) {
+        if (!allowedAddresses.contains(address) || closed || tunnels.size() >= maxTunnels) {
             // If the agent JVM does not read this reset, the write blocks, and so no further packets from that JVM are
             // read.
             new TunnelStream(number, frames, () -> {}).reset();
@@ -83,7 +83,7 @@ public final class TunnelGateway {
         if (tunnels.putIfAbsent(number, tunnel) == null) {
 
             costs.remove(number);
-            if (ensemble.contains(address)) {
+            if (zooKeeperAddresses.contains(address)) {
                 costs.put(number, new RequestCost());
             }
             DaemonThreads.start("child-jvm-connect", () -> connect(tunnel, address));
@@ -98,7 +98,7 @@ public final class TunnelGateway {
             socket.connect(
                     new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
                     CONNECT_MILLIS);
-            begin(tunnel, socket, ensemble.contains(address));
+            begin(tunnel, socket, zooKeeperAddresses.contains(address));
         } catch (IOException e) {
             tunnel.reset();
         }
