@@ -215,7 +215,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** Whether the pool has JVMs for that many workers. */
     public boolean hasWorkerJvms(int copies) {
-        return pool.has(copies);
+        return pool.hasStartedJvms(copies);
     }
 
     /** Connects each interpreter to the attempt's cluster, once per attempt, and lets the attempt run the learner's programs. */

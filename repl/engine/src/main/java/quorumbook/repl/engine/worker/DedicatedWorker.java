@@ -45,7 +45,7 @@ final class DedicatedWorker extends Worker {
         this.jvm = workerJvm.jvm();
         this.context = context;
         this.onClose = onClose;
-        workerJvm.sendReportsTo(this::reported);
+        workerJvm.sendReportsTo(this::onReport);
     }
 
     /** Begins the first call, and returns at once. */
@@ -61,19 +61,19 @@ final class DedicatedWorker extends Worker {
         begin(call, Optional.empty());
     }
 
-    /** Runs the call on a new thread. {@code first} has the servers' addresses for the first call, and is empty for later calls. */
-    private void begin(CompiledCall call, Optional<Connections> first) {
+    /** Runs the call on a new thread. {@code initialConnections} has the servers' addresses for the first call, and is empty for later calls. */
+    private void begin(CompiledCall call, Optional<Connections> initialConnections) {
         DaemonThreads.start("quorumbook-program " + client(), () -> {
             try {
-                if (first.isPresent()) {
-                    connect(first.get());
+                if (initialConnections.isPresent()) {
+                    connect(initialConnections.get());
                 }
                 currentCall().complete(run(call));
             } catch (JvmExitedException e) {
                 if (killed) {
                     currentCall().complete(KILLED);
                 } else {
-                    exited(e.exit());
+                    onJvmExit(e.exit());
                 }
             } catch (IOException | RuntimeException e) {
                 fail(Texts.of("{0} could not be told its program: {1}", client(), e.getMessage()), e);
@@ -112,7 +112,7 @@ final class DedicatedWorker extends Worker {
     }
 
     @Override
-    void reportFailed(RuntimeException failure) {
+    void onReportFailure(RuntimeException failure) {
         fail(Texts.of("A report of {0} was not taken in: {1}", client(), failure.getMessage()), failure);
         jvm.kill(KillReason.REPORT_FAILED);
     }

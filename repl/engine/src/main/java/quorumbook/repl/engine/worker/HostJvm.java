@@ -34,9 +34,9 @@ final class HostJvm {
 
     private final WorkerJvm workerJvm;
     private final Map<Integer, HostedWorker> workers = new ConcurrentHashMap<>();
-    private final Map<ByteBuffer, byte[]> instrumented = new ConcurrentHashMap<>();
-    private final AtomicInteger messages = new AtomicInteger();
-    private volatile int threads;
+    private final Map<ByteBuffer, byte[]> instrumentedDefinitions = new ConcurrentHashMap<>();
+    private final AtomicInteger messageCount = new AtomicInteger();
+    private volatile int threadCount;
     private volatile boolean retired;
 
     private HostJvm(WorkerJvm workerJvm) {
@@ -45,20 +45,21 @@ final class HostJvm {
 
     static HostJvm in(WorkerJvm workerJvm) {
         HostJvm host = new HostJvm(workerJvm);
-        workerJvm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.reported(report)));
-        workerJvm.sendResultsTo(result -> host.route(result.instanceId(), worker -> worker.ended(result.reply())));
+        workerJvm.sendReportsTo(report -> host.route(report.instance(), worker -> worker.onReport(report)));
+        workerJvm.sendResultsTo(
+                result -> host.route(result.instanceId(), worker -> worker.completeCall(result.reply())));
         DaemonThreads.start(
-                "quorumbook-host-exit", () -> host.exited(workerJvm.jvm().awaitExit()));
+                "quorumbook-host-exit", () -> host.onExit(workerJvm.jvm().awaitExit()));
         return host;
     }
 
     private void route(int instance, Consumer<HostedWorker> delivery) {
-        messages.incrementAndGet();
+        messageCount.incrementAndGet();
         Optional.ofNullable(workers.get(instance)).ifPresent(delivery);
     }
 
-    private void exited(JvmExit exit) {
-        workers.values().forEach(worker -> worker.exited(exit));
+    private void onExit(JvmExit exit) {
+        workers.values().forEach(worker -> worker.onJvmExit(exit));
     }
 
     ChildJvm jvm() {
@@ -70,11 +71,12 @@ final class HostJvm {
     }
 
     boolean hasRoom() {
-        return jvm().isAlive() && threads < MAX_THREADS && messages.get() < MAX_MESSAGES;
+        return jvm().isAlive() && threadCount < MAX_THREADS && messageCount.get() < MAX_MESSAGES;
     }
 
     byte[] instrumented(byte[] definition) {
-        return instrumented.computeIfAbsent(ByteBuffer.wrap(definition), key -> Instrumenter.forWorkers(definition));
+        return instrumentedDefinitions.computeIfAbsent(
+                ByteBuffer.wrap(definition), key -> Instrumenter.forWorkers(definition));
     }
 
     /** Registers the worker and creates its instance in the JVM. Blocks until the JVM has started. */
@@ -84,7 +86,7 @@ final class HostJvm {
                     out.writeInt(id);
                     worker.connections().environment().write(out);
                 }))
-                .ifPresent(reply -> threads = threadCount(reply));
+                .ifPresent(reply -> threadCount = threadCount(reply));
     }
 
     private static int threadCount(byte[] reply) {
@@ -98,7 +100,7 @@ final class HostJvm {
     synchronized void call(InstanceCall call) {
         send(call.command())
                 .filter(reply -> reply.length == 0 || reply[0] != ReplyType.DONE.ordinal())
-                .ifPresent(reply -> route(call.instanceId(), worker -> worker.ended(reply)));
+                .ifPresent(reply -> route(call.instanceId(), worker -> worker.completeCall(reply)));
     }
 
     synchronized void delayReturn(int id) {
@@ -130,12 +132,12 @@ final class HostJvm {
 
     /** Sends the command and returns the reply. Returns empty if the JVM has exited, which also ends the calls of all its workers. */
     private Optional<byte[]> send(byte[] command) {
-        messages.incrementAndGet();
+        messageCount.incrementAndGet();
         try {
             jvm().allowAddresses(addresses(Connections::addresses), addresses(Connections::ensemble));
             return Optional.of(jvm().commandWithTimeout(command));
         } catch (JvmExitedException e) {
-            exited(e.exit());
+            onExit(e.exit());
             return Optional.empty();
         }
     }

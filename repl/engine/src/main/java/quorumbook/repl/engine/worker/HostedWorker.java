@@ -57,7 +57,7 @@ final class HostedWorker extends Worker {
         host.call(new InstanceCall(id, call.arguments(), steps));
     }
 
-    void ended(byte[] reply) {
+    void completeCall(byte[] reply) {
         try {
             currentCall().complete(endOf(reply));
         } catch (IOException e) {
@@ -66,7 +66,7 @@ final class HostedWorker extends Worker {
     }
 
     @Override
-    void reportFailed(RuntimeException failure) {
+    void onReportFailure(RuntimeException failure) {
         fail(Texts.of("A report of {0} could not be handled: {1}", client(), failure.getMessage()), failure);
         kill();
     }

@@ -29,9 +29,9 @@ public final class LearnerPrograms implements AutoCloseable {
     private final Supplier<LearnerJava> java;
     private final OpenedFiles files = new OpenedFiles();
 
-    private final List<HostJvmGroup> shared = new CopyOnWriteArrayList<>();
+    private final List<HostJvmGroup> sharedJvms = new CopyOnWriteArrayList<>();
     // Guarded by this.
-    private final List<DedicatedWorker> running = new ArrayList<>();
+    private final List<DedicatedWorker> runningWorkers = new ArrayList<>();
     private boolean closed;
 
     /** @param java supplies the learner's compiled code; it is called each time that a program starts */
@@ -53,11 +53,11 @@ public final class LearnerPrograms implements AutoCloseable {
     /**
      * Returns the factory for the workers of one attempt. A sandboxed worker can reach only the servers that it is given.
      *
-     * @param others further addresses that the servers advertise, each as {@code host:port}
+     * @param advertisedAddresses further addresses that the servers advertise, each as {@code host:port}
      */
-    public Programs of(Map<String, String> given, Set<String> others, Clock clock) {
+    public Programs of(Map<String, String> given, Set<String> advertisedAddresses, Clock clock) {
         Function<Reach, Connections> connections =
-                reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, others);
+                reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, advertisedAddresses);
         WorkerContext context = new WorkerContext(java, files, clock);
         return new Programs() {
             @Override
@@ -70,7 +70,7 @@ public final class LearnerPrograms implements AutoCloseable {
             @Override
             public SharedJvm share() {
                 HostJvmGroup hosts = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::onClosed);
-                shared.add(hosts);
+                sharedJvms.add(hosts);
                 return hosts;
             }
 
@@ -93,24 +93,24 @@ public final class LearnerPrograms implements AutoCloseable {
         }
         DedicatedWorker worker = new DedicatedWorker(client, pool.take(), context, sink, this::onClosed);
         worker.start(connections, call);
-        running.add(worker);
+        runningWorkers.add(worker);
         return worker;
     }
 
     private synchronized void onClosed(DedicatedWorker worker) {
-        if (running.remove(worker)) {
+        if (runningWorkers.remove(worker)) {
             refillIfIdle();
         }
     }
 
     private synchronized void onClosed(HostJvmGroup hosts) {
-        if (shared.remove(hosts)) {
+        if (sharedJvms.remove(hosts)) {
             refillIfIdle();
         }
     }
 
     private void refillIfIdle() {
-        if (running.isEmpty() && shared.isEmpty()) {
+        if (runningWorkers.isEmpty() && sharedJvms.isEmpty()) {
             pool.refillSoon();
         }
     }
@@ -119,12 +119,12 @@ public final class LearnerPrograms implements AutoCloseable {
     public Duration cpuOfWorkers() {
         return Stream.concat(
                         workers().stream().map(DedicatedWorker::cpu),
-                        shared.stream().map(HostJvmGroup::cpu))
+                        sharedJvms.stream().map(HostJvmGroup::cpu))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     public void killAll() {
-        shared.forEach(HostJvmGroup::close);
+        sharedJvms.forEach(HostJvmGroup::close);
         workers().forEach(worker -> {
             try {
                 worker.kill();
@@ -136,7 +136,7 @@ public final class LearnerPrograms implements AutoCloseable {
     }
 
     private synchronized List<DedicatedWorker> workers() {
-        return List.copyOf(running);
+        return List.copyOf(runningWorkers);
     }
 
     /** Kills the workers, but leaves the pool open. */

@@ -45,7 +45,7 @@ final class ReceivedActivity {
     }
 
     /** Returns the activity with timestamps and the learner's source lines. At {@code origin}, the worker's {@code nanoTime} was 0. */
-    ProgramLog.Activity located(Instant origin, SourceMap map) {
+    ProgramLog.Activity toLogActivity(Instant origin, SourceMap map) {
         return new ProgramLog.Activity(
                 configs.stream()
                         .map(config -> Map.entry(

@@ -32,13 +32,13 @@ final class ReceivedLog {
     private final ChildJvm jvm;
     private final int instance;
     private final WorkerContext context;
-    private final Semaphore answers = new Semaphore(0);
-    private volatile boolean wanted;
+    private final Semaphore fetchReplies = new Semaphore(0);
+    private volatile boolean fetchRequested;
     // Guarded by this.
     private final LogTail tail = new LogTail();
     private final ReceivedActivity activity = new ReceivedActivity();
     private List<SentRequest> requests = List.of();
-    private long leastDelay = Long.MAX_VALUE;
+    private long minLatencyNanos = Long.MAX_VALUE;
 
     ReceivedLog(ChildJvm jvm, int instance, WorkerContext context) {
         this.jvm = jvm;
@@ -47,12 +47,12 @@ final class ReceivedLog {
     }
 
     synchronized void add(LogBatch batch) {
-        leastDelay = Math.min(leastDelay, System.nanoTime() - batch.nanos());
+        minLatencyNanos = Math.min(minLatencyNanos, System.nanoTime() - batch.nanos());
         tail.add(batch);
         activity.add(batch.activity());
-        if (batch.fetched() && wanted) {
+        if (batch.fetched() && fetchRequested) {
             requests = batch.requests();
-            answers.release();
+            fetchReplies.release();
         }
     }
 
@@ -71,7 +71,7 @@ final class ReceivedLog {
             Thread.currentThread().interrupt();
             return ProgramLog.EMPTY;
         }
-        return located(context.newSourceMap());
+        return toProgramLog(context.newSourceMap());
     }
 
     /** The settings of the worker's Kafka clients, without source lines, which the compiler would have to look up for every case. */
@@ -92,14 +92,14 @@ final class ReceivedLog {
         if (!jvm.isUp() || jvm.isPaused()) {
             return true;
         }
-        wanted = true;
-        answers.drainPermits();
+        fetchRequested = true;
+        fetchReplies.drainPermits();
         jvm.requestLog(instance);
-        return answers.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return fetchReplies.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private synchronized ProgramLog located(SourceMap map) {
-        long offset = leastDelay >= 0 && leastDelay < MAX_LATENCY.toNanos() ? 0 : leastDelay;
+    private synchronized ProgramLog toProgramLog(SourceMap map) {
+        long offset = minLatencyNanos >= 0 && minLatencyNanos < MAX_LATENCY.toNanos() ? 0 : minLatencyNanos;
         Instant origin = originOfNanoTime().plusNanos(offset);
         List<ProgramLog.TimedEntry> output = new ArrayList<>();
         for (LogEntry entry : tail.entries()) {
@@ -126,7 +126,7 @@ final class ReceivedLog {
                                 sent.caller().flatMap(map::locate),
                                 new Caller(sent.thread(), sent.usesDefaultWatcher())))
                         .toList(),
-                activity.located(origin, map));
+                activity.toLogActivity(origin, map));
     }
 
     /**

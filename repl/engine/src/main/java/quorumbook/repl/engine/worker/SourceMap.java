@@ -22,7 +22,7 @@ final class SourceMap {
     private static final int MAX_FRAMES = 200;
 
     private static final int MAX_TEXT = 160;
-    private static final String WRAPPER = "REPL.$JShell$";
+    private static final String WRAPPER_CLASS_PREFIX = "REPL.$JShell$";
     private static final Pattern LAMBDA = Pattern.compile("^lambda\\$(.*)\\$\\d+$");
 
     /** The method names that javac uses for the initializers of a class, and for the lambdas inside initializers. */
@@ -31,7 +31,7 @@ final class SourceMap {
 
     private final LearnerJava java;
     private final OpenedFiles files;
-    private final Map<StackTraceElement, Optional<SourceLine>> known = new HashMap<>();
+    private final Map<StackTraceElement, Optional<SourceLine>> linesByFrame = new HashMap<>();
 
     SourceMap(LearnerJava java, OpenedFiles files) {
         this.java = java;
@@ -53,36 +53,37 @@ final class SourceMap {
 
     /** The frame's source line. Empty if unknown, as for a snippet that Quorumbook has added, such as the trial's call. */
     Optional<SourceLine> locate(StackTraceElement frame) {
-        return known.size() < MAX_FRAMES
-                ? known.computeIfAbsent(frame, this::lookUp)
-                : known.getOrDefault(frame, Optional.empty());
+        return linesByFrame.size() < MAX_FRAMES
+                ? linesByFrame.computeIfAbsent(frame, this::lookUp)
+                : linesByFrame.getOrDefault(frame, Optional.empty());
     }
 
     private Optional<SourceLine> lookUp(StackTraceElement frame) {
-        String written = LAMBDA.matcher(cut(frame.getMethodName())).replaceFirst("$1");
-        boolean isOutsideMethods = written.equals("do_it$")
-                || (GeneratedNames.isProgram(frame.getClassName()) && INITIALIZERS.contains(written));
-        String method = isOutsideMethods ? "" : written;
-        if (!frame.getClassName().startsWith(WRAPPER)) {
+        String sourceMethodName =
+                LAMBDA.matcher(truncate(frame.getMethodName())).replaceFirst("$1");
+        boolean isOutsideMethods = sourceMethodName.equals("do_it$")
+                || (GeneratedNames.isProgram(frame.getClassName()) && INITIALIZERS.contains(sourceMethodName));
+        String method = isOutsideMethods ? "" : sourceMethodName;
+        if (!frame.getClassName().startsWith(WRAPPER_CLASS_PREFIX)) {
             return Optional.ofNullable(frame.getFileName()).map(file -> {
                 Optional<SnippetLine> line = java.snippetLine(frame.getClassName(), frame.getLineNumber());
                 // Classes that are part of a script have no file of their own.
                 OpenedFiles.Position position = line.flatMap(files::find)
-                        .orElse(new OpenedFiles.Position(cut(file), Math.max(0, frame.getLineNumber())));
+                        .orElse(new OpenedFiles.Position(truncate(file), Math.max(0, frame.getLineNumber())));
                 return new SourceLine(
                         method,
                         position.file(),
                         position.line(),
-                        cut(line.map(SnippetLine::text).orElse("")));
+                        truncate(line.map(SnippetLine::text).orElse("")));
             });
         }
         return java.snippetLine(frame.getClassName(), frame.getLineNumber()).map(line -> {
             OpenedFiles.Position position = files.find(line).orElse(new OpenedFiles.Position("", 0));
-            return new SourceLine(method, position.file(), position.line(), cut(line.text()));
+            return new SourceLine(method, position.file(), position.line(), truncate(line.text()));
         });
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
     }
 }

@@ -49,14 +49,14 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     private final ReceivedLog log;
 
     // Used by one call at a time.
-    private final Set<ByteBuffer> defined = new HashSet<>();
+    private final Set<ByteBuffer> sentDefinitions = new HashSet<>();
     /** The sent definitions, by identity. Avoids hashing all class files for each call, as a trial may make hundreds of calls. */
     private final Set<byte[]> seenArrays = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private final Set<String> opened = new HashSet<>();
+    private final Set<String> openedClientVariables = new HashSet<>();
     private boolean initialized;
 
-    private volatile CompletableFuture<End> current = new CompletableFuture<>();
+    private volatile CompletableFuture<End> currentCall = new CompletableFuture<>();
 
     Worker(String client, Clock clock, Consumer<Report> sink, ReceivedLog log) {
         this.client = client;
@@ -66,10 +66,10 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     }
 
     /** Fails the call and stops the program, which must not go on while its reports are lost. */
-    abstract void reportFailed(RuntimeException failure);
+    abstract void onReportFailure(RuntimeException failure);
 
     final CompletableFuture<End> currentCall() {
-        return current;
+        return currentCall;
     }
 
     final void requireIdle() {
@@ -79,13 +79,13 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     }
 
     final void beginNextCall() {
-        current = new CompletableFuture<>();
+        currentCall = new CompletableFuture<>();
     }
 
     /** The call's class definitions that this worker has not got yet. */
     final List<byte[]> newDefinitions(CompiledCall call) {
         return call.definitions().stream()
-                .filter(each -> seenArrays.add(each) && defined.add(ByteBuffer.wrap(each)))
+                .filter(each -> seenArrays.add(each) && sentDefinitions.add(ByteBuffer.wrap(each)))
                 .toList();
     }
 
@@ -93,7 +93,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     final List<InstanceCall.Step> invocations(CompiledCall call) {
         List<InstanceCall.Step> steps = new ArrayList<>();
         for (CompiledCall.Opening opening : call.openings()) {
-            if (opened.add(opening.variable())) {
+            if (openedClientVariables.add(opening.variable())) {
                 opening.invocations().forEach(command -> steps.add(new InstanceCall.Step(command, true)));
             }
         }
@@ -127,20 +127,20 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     }
 
     /** Ends the call because its JVM has ended. */
-    final void exited(JvmExit exit) {
+    final void onJvmExit(JvmExit exit) {
         if (exit.started() && (exit.orderly() || !exit.killedExternally())) {
-            current.complete(new End.JvmGone(exit.description()));
+            currentCall.complete(new End.JvmGone(exit.description()));
         } else {
             String template = exit.killed() ? "The JVM of {0} {1}. Is memory short?" : "The JVM of {0} {1}.";
-            current.completeExceptionally(new ClusterException(Texts.of(template, client, exit.description())));
+            currentCall.completeExceptionally(new ClusterException(Texts.of(template, client, exit.description())));
         }
     }
 
-    final synchronized void reported(ReportMessage report) {
+    final synchronized void onReport(ReportMessage report) {
         try {
             sink.accept(new Report(clock.instant(), client, report.what(), report.value(), report.overlaps()));
         } catch (RuntimeException e) {
-            reportFailed(e);
+            onReportFailure(e);
         }
     }
 
@@ -152,7 +152,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     @Override
     public final Optional<End> end() {
         try {
-            return Optional.ofNullable(current.getNow(null));
+            return Optional.ofNullable(currentCall.getNow(null));
         } catch (CompletionException e) {
             throw unchecked(Cause.of(e));
         }
@@ -161,7 +161,7 @@ abstract sealed class Worker implements Program permits DedicatedWorker, HostedW
     @Override
     public final Optional<End> awaitEnd(Duration timeout) throws InterruptedException {
         try {
-            return Optional.of(current.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+            return Optional.of(currentCall.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {

@@ -21,8 +21,8 @@ public final class WorkerJvmPool implements AutoCloseable {
 
     private final JvmSpec spec;
     // Guarded by this.
-    private final Deque<WorkerJvm> warm = new ArrayDeque<>();
-    private int expected;
+    private final Deque<WorkerJvm> warmJvms = new ArrayDeque<>();
+    private int targetSize;
     private boolean closed;
 
     private WorkerJvmPool(JvmSpec spec) {
@@ -36,21 +36,21 @@ public final class WorkerJvmPool implements AutoCloseable {
 
     /** Keeps {@code count} JVMs ready from now on. It does not wait for them to start. */
     public synchronized void expect(int count) {
-        expected = count;
-        while (warm.size() > count) {
-            warm.removeLast().jvm().kill(KillReason.SURPLUS);
+        targetSize = count;
+        while (warmJvms.size() > count) {
+            warmJvms.removeLast().jvm().kill(KillReason.SURPLUS);
         }
         refill();
     }
 
     /** Whether at least {@code count} JVMs of the pool have finished starting. */
-    public synchronized boolean has(int count) {
-        return warm.stream().filter(each -> each.jvm().isUp()).count() >= count;
+    public synchronized boolean hasStartedJvms(int count) {
+        return warmJvms.stream().filter(each -> each.jvm().isUp()).count() >= count;
     }
 
     private synchronized void refill() {
-        while (!closed && warm.size() < expected) {
-            warm.add(WorkerJvm.start(spec));
+        while (!closed && warmJvms.size() < targetSize) {
+            warmJvms.add(WorkerJvm.start(spec));
         }
     }
 
@@ -64,8 +64,8 @@ public final class WorkerJvmPool implements AutoCloseable {
         if (closed) {
             throw new ClusterException("The workbook is closing.");
         }
-        while (!warm.isEmpty()) {
-            WorkerJvm first = warm.removeFirst();
+        while (!warmJvms.isEmpty()) {
+            WorkerJvm first = warmJvms.removeFirst();
             if (first.jvm().isAlive()) {
                 return first;
             }
@@ -80,7 +80,7 @@ public final class WorkerJvmPool implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        warm.forEach(each -> each.jvm().kill(KillReason.CLOSED));
-        warm.clear();
+        warmJvms.forEach(each -> each.jvm().kill(KillReason.CLOSED));
+        warmJvms.clear();
     }
 }

@@ -155,7 +155,7 @@ final class LearnerProgramsIT {
     void copiesThatAreExpectedRunInJvmsThatWereThereBefore() throws Exception {
         define("void work() { }");
         programs.expect(4);
-        assertThat(Eventually.holds(PATIENCE, () -> pool.has(4))).isTrue();
+        assertThat(Eventually.holds(PATIENCE, () -> pool.hasStartedJvms(4))).isTrue();
         Set<Long> before =
                 ProcessHandle.current().children().map(ProcessHandle::pid).collect(Collectors.toSet());
 
