@@ -6,16 +6,16 @@ public final class AnswerComment {
 
     /** The comment's first sentence, which describes the mistake. Empty if the answer has no comment. */
     public static String description(String answer) {
-        StringBuilder why = new StringBuilder();
+        StringBuilder description = new StringBuilder();
         for (String line :
                 answer.lines().takeWhile(each -> each.startsWith("//")).toList()) {
-            String words = line.substring(2).strip();
+            String commentText = line.substring(2).strip();
             // What follows the first sentence may be anything, such as commands that were commented out.
-            if (!words.matches("(caught by|time limit|needs fault):.*")
-                    && !why.toString().endsWith(".")) {
-                why.append(why.isEmpty() ? "" : " ").append(words);
+            if (!commentText.matches("(caught by|time limit|needs fault):.*")
+                    && !description.toString().endsWith(".")) {
+                description.append(description.isEmpty() ? "" : " ").append(commentText);
             }
         }
-        return why.toString();
+        return description.toString();
     }
 }

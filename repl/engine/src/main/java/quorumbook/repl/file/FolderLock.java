@@ -20,7 +20,7 @@ public final class FolderLock {
      * Runs the action under the folder's lock. The action must not take the lock again. The method is synchronized, because locking the
      * same file twice in one JVM throws an exception.
      */
-    public static synchronized void holding(Path folder, Action action) throws IOException {
+    public static synchronized void runLocked(Path folder, Action action) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);
         }

@@ -28,7 +28,7 @@ public final class LessonFiles {
     private final Path folder;
 
     /** The text that this workbook last wrote to each file, or found there in {@link #adopt}. */
-    private final Map<Path, String> own = new HashMap<>();
+    private final Map<Path, String> ownTexts = new HashMap<>();
 
     public LessonFiles(Path folder) {
         this.folder = folder;
@@ -42,7 +42,7 @@ public final class LessonFiles {
         try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
             for (Path each : files.filter(Files::isRegularFile).toList()) {
                 if (String.valueOf(each.getFileName()).matches("[^.]+(\\.previous)?\\.jsh")) {
-                    own.put(each, content(each));
+                    ownTexts.put(each, content(each));
                 }
             }
         } catch (IOException | UncheckedIOException e) {
@@ -70,13 +70,13 @@ public final class LessonFiles {
     /** Calls {@link #keepCopy} under the folder's lock. */
     public Path lockAndKeepCopy(LessonId lesson, String text) throws IOException {
         List<Path> copy = new ArrayList<>();
-        locked(() -> copy.add(keepCopy(lesson, text)));
+        runLocked(() -> copy.add(keepCopy(lesson, text)));
         return copy.get(0);
     }
 
     /** Runs the action under the folder's lock. The methods below must be called from such an action. */
-    public void locked(FolderLock.Action action) throws IOException {
-        FolderLock.holding(folder, action);
+    public void runLocked(FolderLock.Action action) throws IOException {
+        FolderLock.runLocked(folder, action);
     }
 
     /** Replaces the lesson's file. It keeps a copy of what another workbook wrote there. */
@@ -86,7 +86,7 @@ public final class LessonFiles {
         AtomicFiles.writeDurably(file, text);
         // Delete the copy of this workbook's earlier text. Otherwise two workbooks that alternate would leave a copy
         // for each input.
-        String earlier = own.put(file, text);
+        String earlier = ownTexts.put(file, text);
         if (!wasOwn && earlier != null && text.startsWith(earlier)) {
             for (Path copy : copiesOf(lesson, earlier)) {
                 Files.delete(copy);
@@ -101,15 +101,15 @@ public final class LessonFiles {
         if (Files.isRegularFile(file)) {
             keepUnlessOwn(lesson, target, content(file));
             Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
-            own.put(target, own.getOrDefault(file, ""));
+            ownTexts.put(target, ownTexts.getOrDefault(file, ""));
         }
     }
 
     /** Saves the text in a numbered file, unless a numbered file already has this text. Returns the file that has the text. */
     public Path keepCopy(LessonId lesson, String text) throws IOException {
-        List<Path> same = copiesOf(lesson, text);
-        if (!same.isEmpty()) {
-            return same.get(0);
+        List<Path> matchingCopies = copiesOf(lesson, text);
+        if (!matchingCopies.isEmpty()) {
+            return matchingCopies.get(0);
         }
         Path free =
                 NumberedPaths.firstFree(number -> file(lesson).resolveSibling(lesson.name() + "." + number + ".jsh"));
@@ -125,7 +125,7 @@ public final class LessonFiles {
             return false;
         }
         String text = content(file);
-        boolean isOwn = text.equals(own.get(file));
+        boolean isOwn = text.equals(ownTexts.get(file));
         if (!isOwn && !replacement.startsWith(text)) {
             keepCopy(lesson, text);
         }
@@ -134,19 +134,19 @@ public final class LessonFiles {
 
     private List<Path> copiesOf(LessonId lesson, String text) throws IOException {
         Path track = track(lesson);
-        List<Path> same = new ArrayList<>();
+        List<Path> matchingCopies = new ArrayList<>();
         if (Files.isDirectory(track)) {
             Pattern numbered = Pattern.compile(Pattern.quote(lesson.name()) + "\\.\\d+\\.jsh");
             try (Stream<Path> files = Files.list(track)) {
                 for (Path each : files.toList()) {
                     if (numbered.matcher(String.valueOf(each.getFileName())).matches()
                             && content(each).equals(text)) {
-                        same.add(each);
+                        matchingCopies.add(each);
                     }
                 }
             }
         }
-        return same;
+        return matchingCopies;
     }
 
     /** Decodes leniently, because a damaged file must not prevent saving. */

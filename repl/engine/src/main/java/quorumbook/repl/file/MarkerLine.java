@@ -13,18 +13,18 @@ import java.util.stream.Stream;
  * forms of punctuation, because an editor may have changed them.
  */
 public final class MarkerLine {
-    private final Pattern words;
+    private final Pattern pattern;
 
-    /** @param words a regular expression for what follows {@code //}, with single spaces */
-    public MarkerLine(String words) {
-        this.words = Pattern.compile("// ?(?:" + words + ")", Pattern.CASE_INSENSITIVE);
+    /** @param pattern a regular expression for what follows {@code //}, with single spaces */
+    public MarkerLine(String pattern) {
+        this.pattern = Pattern.compile("// ?(?:" + pattern + ")", Pattern.CASE_INSENSITIVE);
     }
 
     public Optional<MatchResult> match(String line) {
         if (!line.contains("//")) {
             return Optional.empty();
         }
-        Matcher marker = words.matcher(Normalizer.normalize(line, Normalizer.Form.NFKC)
+        Matcher marker = pattern.matcher(Normalizer.normalize(line, Normalizer.Form.NFKC)
                 .replaceAll("\\p{Cf}", "")
                 .replaceAll("\\s+", " ")
                 .strip());

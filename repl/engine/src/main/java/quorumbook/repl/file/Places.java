@@ -19,11 +19,11 @@ public record Places(Path home, Path data, Path state) {
      * Follows the platform's convention: the XDG folders on Linux, Library on macOS and AppData on Windows. The variables
      * {@code QUORUMBOOK_DATA} and {@code QUORUMBOOK_STATE} override it.
      */
-    public static Places of(Map<String, String> environment, Path userHome, String system, Path home) {
+    public static Places of(Map<String, String> environment, Path userHome, String osName, Path home) {
         Path data =
-                pathFromVariable(environment, "QUORUMBOOK_DATA").orElseGet(() -> data(environment, userHome, system));
+                pathFromVariable(environment, "QUORUMBOOK_DATA").orElseGet(() -> data(environment, userHome, osName));
         Path state =
-                pathFromVariable(environment, "QUORUMBOOK_STATE").orElseGet(() -> state(environment, userHome, system));
+                pathFromVariable(environment, "QUORUMBOOK_STATE").orElseGet(() -> state(environment, userHome, osName));
         return new Places(home, data, state);
     }
 
@@ -55,11 +55,11 @@ public record Places(Path home, Path data, Path state) {
         return data.resolve("history");
     }
 
-    private static Path data(Map<String, String> environment, Path userHome, String system) {
-        if (isWindows(system)) {
+    private static Path data(Map<String, String> environment, Path userHome, String osName) {
+        if (isWindows(osName)) {
             return pathFromVariable(environment, "APPDATA").orElse(userHome).resolve(NAME);
         }
-        if (isMac(system)) {
+        if (isMac(osName)) {
             return userHome.resolve("Library/Application Support").resolve(NAME);
         }
         return pathFromVariable(environment, "XDG_DATA_HOME")
@@ -67,13 +67,13 @@ public record Places(Path home, Path data, Path state) {
                 .resolve(NAME);
     }
 
-    private static Path state(Map<String, String> environment, Path userHome, String system) {
-        if (isWindows(system)) {
+    private static Path state(Map<String, String> environment, Path userHome, String osName) {
+        if (isWindows(osName)) {
             return pathFromVariable(environment, "LOCALAPPDATA")
                     .orElse(userHome)
                     .resolve(NAME);
         }
-        if (isMac(system)) {
+        if (isMac(osName)) {
             return userHome.resolve("Library/Caches").resolve(NAME);
         }
         return pathFromVariable(environment, "XDG_STATE_HOME")
@@ -81,12 +81,12 @@ public record Places(Path home, Path data, Path state) {
                 .resolve(NAME);
     }
 
-    private static boolean isWindows(String system) {
-        return system.toLowerCase(Locale.ROOT).startsWith("windows");
+    private static boolean isWindows(String osName) {
+        return osName.toLowerCase(Locale.ROOT).startsWith("windows");
     }
 
-    private static boolean isMac(String system) {
-        return system.toLowerCase(Locale.ROOT).startsWith("mac");
+    private static boolean isMac(String osName) {
+        return osName.toLowerCase(Locale.ROOT).startsWith("mac");
     }
 
     /** Ignores a relative path, as the XDG specification requires. */

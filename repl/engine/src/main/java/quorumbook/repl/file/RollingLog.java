@@ -66,12 +66,12 @@ public final class RollingLog extends OutputStream {
     }
 
     /** Renames the log file if it is full. Never waits for the lock, because a process that holds it is already renaming the file. */
-    private void rollIfFull(int needed) throws IOException {
-        if (hasRoomFor(needed)) {
+    private void rollIfFull(int neededBytes) throws IOException {
+        if (hasRoomFor(neededBytes)) {
             return;
         }
         try (LockFile lock = LockFile.tryAcquire(folder, "workbook.log.lock").orElse(null)) {
-            if (lock != null && !hasRoomFor(needed)) {
+            if (lock != null && !hasRoomFor(neededBytes)) {
                 Files.move(file(), folder.resolve("workbook.1.log"), StandardCopyOption.ATOMIC_MOVE);
             }
         }

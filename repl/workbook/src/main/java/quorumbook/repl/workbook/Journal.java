@@ -98,7 +98,7 @@ public final class Journal {
     public void append(Entry entry) throws IOException {
         // Lock the folder, because a lock on the journal itself would be released whenever a reader in this process
         // closes the file.
-        FolderLock.holding(sibling("").toAbsolutePath(), () -> write(entry));
+        FolderLock.runLocked(sibling("").toAbsolutePath(), () -> write(entry));
     }
 
     /** Appends with a stream instead of a FileChannel, because an interrupt would close a channel. */

@@ -38,7 +38,7 @@ public final class Solutions {
         unwritten.put(exercise, submission);
         if (files.isPresent()) {
             for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {
-                files.get().locked(() -> files.get().replace(each.getKey(), each.getValue()));
+                files.get().runLocked(() -> files.get().replace(each.getKey(), each.getValue()));
                 unwritten.remove(each.getKey());
             }
         }

@@ -70,7 +70,7 @@ final class UnfinishedAttempts {
             return;
         }
         try {
-            files.get().locked(write);
+            files.get().runLocked(write);
             unwritten.remove(lesson);
             if (isAlsoOpenElsewhere && toldOfOtherWorkbook.add(lesson)) {
                 screen.showEvent(Page.of(Span.faint(Message.of(

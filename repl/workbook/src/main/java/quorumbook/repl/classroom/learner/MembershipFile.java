@@ -64,7 +64,7 @@ final class MembershipFile {
             return changed;
         }
         try {
-            FolderLock.holding(
+            FolderLock.runLocked(
                     Objects.requireNonNull(file.get().toAbsolutePath().getParent()), () -> {
                         List<Membership> stored = stored().orElse(known);
                         // After a failed write, ignore the stored entry, because it lacks earlier changes of this

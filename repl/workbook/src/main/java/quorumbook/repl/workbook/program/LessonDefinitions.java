@@ -134,7 +134,7 @@ public final class LessonDefinitions {
         inSession = now;
         try {
             if (files(lesson).isPresent()) {
-                files(lesson).get().locked(() -> store(lesson, before, typed));
+                files(lesson).get().runLocked(() -> store(lesson, before, typed));
                 unwritten = List.of();
                 return;
             }

@@ -138,7 +138,7 @@ public final class ProgramFile implements EditedFile {
             return Optional.empty();
         }
         AtomicBoolean isWritten = new AtomicBoolean();
-        files.locked(() -> isWritten.set(replace(stored, text)));
+        files.runLocked(() -> isWritten.set(replace(stored, text)));
         if (!Files.exists(startCopy())) {
             AtomicFiles.write(startCopy(), origin.start());
         }
