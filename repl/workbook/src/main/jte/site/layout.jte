@@ -22,7 +22,7 @@ ${head}
         <a href="${at.to("questions.html")}">${Texts.of("Common questions")}</a>
         <a href="${at.to("glossary.html")}">${Texts.of("Glossary")}</a>
         @for(String language : at.site().languages())
-            @if(!language.equals(at.language()))<a href="${at.in(language)}" lang="${language}" hreflang="${language}">${Translator.ownName(language)}</a>@endif
+            @if(!language.equals(at.language()))<a href="${at.in(language)}" lang="${language}" hreflang="${language}">${Translator.nativeName(language)}</a>@endif
         @endfor
     </nav>
     <form role="search" action="${at.to("search.html")}">

@@ -42,7 +42,7 @@
     <button type="button" data-dialog="glossary">${Texts.of("Glossary")}</button>
     <button type="button" data-dialog="hand-in">${Texts.of("My class")}</button>
     @for(String language : document.languages())
-        @if(!language.equals(Translator.current().language()))<button type="button" data-line="/language ${language}" lang="${language}">${Translator.ownName(language)}</button>@endif
+        @if(!language.equals(Translator.current().language()))<button type="button" data-line="/language ${language}" lang="${language}">${Translator.nativeName(language)}</button>@endif
     @endfor
     <form id="search" role="search">@template.book.searchField()</form>
 </header>

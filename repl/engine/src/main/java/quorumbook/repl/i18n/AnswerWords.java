@@ -8,46 +8,46 @@ import java.util.stream.Stream;
 
 /** Translates a learner's answer to a prediction question into English, in which answers are stored and judged. */
 public final class AnswerWords {
-    private static final int MAX_READINGS = 256;
+    private static final int MAX_COMBINATIONS = 256;
 
     /** For sessions without questions. */
     public static final AnswerWords NONE = new AnswerWords(new Languages(List.of()));
 
     private final Languages languages;
-    private final Map<String, Translator> loaded = new ConcurrentHashMap<>();
+    private final Map<String, Translator> translatorsByTag = new ConcurrentHashMap<>();
 
     public AnswerWords(Languages languages) {
         this.languages = languages;
     }
 
     /** Tries every installed language, so that a verdict cannot depend on the selected language. An English answer loads no catalogue. */
-    public String inEnglish(String answer, Predicate<String> isReadable) {
-        if (isReadable.test(answer)) {
+    public String inEnglish(String answer, Predicate<String> isValidAnswer) {
+        if (isValidAnswer.test(answer)) {
             return answer;
         }
         return languages.tags().stream()
-                .map(tag -> loaded.computeIfAbsent(tag, languages::load))
+                .map(tag -> translatorsByTag.computeIfAbsent(tag, languages::load))
                 .filter(translator -> !translator.answers().isEmpty())
-                .map(translator -> inEnglish(translator, answer, isReadable))
-                .filter(isReadable)
+                .map(translator -> inEnglish(translator, answer, isValidAnswer))
+                .filter(isValidAnswer)
                 .findFirst()
                 .orElse(answer);
     }
 
     /** Returns the first valid combination of the words' English meanings. One word may have several, such as "no" and "none". */
-    static String inEnglish(Translator translator, String answer, Predicate<String> isReadable) {
-        if (isReadable.test(answer)) {
+    static String inEnglish(Translator translator, String answer, Predicate<String> isValidAnswer) {
+        if (isValidAnswer.test(answer)) {
             return answer;
         }
-        List<String> readings = List.of("");
+        List<String> combinations = List.of("");
         for (String word : answer.split("[\\s,，、；。\u3000]+|(?<=\\d)(?=\\p{IsHan})", -1)) {
             List<String> meanings = meanings(translator, word);
-            readings = readings.stream()
+            combinations = combinations.stream()
                     .flatMap(before -> meanings.stream().map(meaning -> (before + " " + meaning).strip()))
-                    .limit(MAX_READINGS)
+                    .limit(MAX_COMBINATIONS)
                     .toList();
         }
-        return readings.stream().filter(isReadable).findFirst().orElse(answer);
+        return combinations.stream().filter(isValidAnswer).findFirst().orElse(answer);
     }
 
     private static List<String> meanings(Translator translator, String word) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import quorumbook.labs.io.AtomicFiles;
 
 /** Stores the language of the interactive prompt in the user's data folder. */
-public record LanguageSetting(Path data) {
+public record LanguageSetting(Path dataFolder) {
     /** The language that the command line or the environment requests. A script ignores the saved language and the locale. */
     public static Optional<String> requested(Optional<String> option, Map<String, String> environment) {
         String variable = environment.getOrDefault("QUORUMBOOK_LANG", "");
@@ -19,7 +19,7 @@ public record LanguageSetting(Path data) {
 
     /** The remembered language, or else the locale's, or else English. */
     public String preferred(Languages languages, Map<String, String> environment) {
-        for (String name : List.of(remembered(), locale(environment))) {
+        for (String name : List.of(savedLanguage(), locale(environment))) {
             Optional<String> tag = name.isBlank() ? Optional.empty() : languages.find(name);
             if (tag.isPresent()) {
                 return tag.get();
@@ -39,7 +39,7 @@ public record LanguageSetting(Path data) {
         return Locale.getDefault(Locale.Category.DISPLAY).toString();
     }
 
-    private String remembered() {
+    private String savedLanguage() {
         try {
             return Files.exists(file()) ? Files.readString(file()) : "";
         } catch (IOException unreadable) {
@@ -58,6 +58,6 @@ public record LanguageSetting(Path data) {
     }
 
     private Path file() {
-        return data.resolve("language");
+        return dataFolder.resolve("language");
     }
 }

@@ -52,8 +52,8 @@ public final class Paragraphs {
         if (block instanceof Block.Details details) {
             return new Block.Details(ofMarkdown(details.markdown(), replace), block.line());
         }
-        if (block instanceof Block.Figure drawn) {
-            return new Block.Figure(drawn.figure().translated(replace), block.line());
+        if (block instanceof Block.Figure figureBlock) {
+            return new Block.Figure(figureBlock.figure().translated(replace), block.line());
         }
         if (block instanceof Block.Predict predict) {
             return new Block.Predict(predict.id(), ofMarkdown(predict.question(), replace), block.line());
@@ -79,11 +79,11 @@ public final class Paragraphs {
             if (unit.group("fence") == null) {
                 String key = unit.group("text").replaceAll(" *\n *", " ");
                 String text = replace.apply(key);
-                return text.equals(key) ? "$0" : with(unit, "text", text);
+                return text.equals(key) ? "$0" : replaceGroup(unit, "text", text);
             }
             return switch (unit.group("info").strip()) {
-                case "text" -> with(unit, "code", replace.apply(unit.group("code")));
-                case "java" -> with(unit, "code", ofComments(unit.group("code"), replace));
+                case "text" -> replaceGroup(unit, "code", replace.apply(unit.group("code")));
+                case "java" -> replaceGroup(unit, "code", ofComments(unit.group("code"), replace));
                 default -> "$0";
             };
         });
@@ -98,7 +98,7 @@ public final class Paragraphs {
             }
             String key = unit.group("text").replaceAll("\n *// +", " ");
             String text = replace.apply(key);
-            return text.equals(key) ? "$0" : with(unit, "text", text.replace("\n", "\n" + unit.group("start")));
+            return text.equals(key) ? "$0" : replaceGroup(unit, "text", text.replace("\n", "\n" + unit.group("start")));
         });
     }
 
@@ -108,9 +108,9 @@ public final class Paragraphs {
         Matcher sentence = SENTENCE.matcher(javadoc.replaceAll(any -> {
             String key = javadoc.group("text").replaceAll("\n *\\* ", " ");
             String text = replace.apply(key);
-            return text.equals(key) ? "$0" : with(javadoc, "text", text);
+            return text.equals(key) ? "$0" : replaceGroup(javadoc, "text", text);
         }));
-        return sentence.replaceAll(any -> with(
+        return sentence.replaceAll(any -> replaceGroup(
                 sentence,
                 "text",
                 replace.apply(sentence.group("text"))
@@ -122,7 +122,7 @@ public final class Paragraphs {
         return XML_COMMENT.matcher(xml).replaceAll(found -> Matcher.quoteReplacement(replace.apply(found.group())));
     }
 
-    private static String with(Matcher unit, String group, String text) {
+    private static String replaceGroup(Matcher unit, String group, String text) {
         return Matcher.quoteReplacement(new StringBuilder(unit.group())
                 .replace(unit.start(group) - unit.start(), unit.end(group) - unit.start(), text)
                 .toString());

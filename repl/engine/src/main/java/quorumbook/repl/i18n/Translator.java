@@ -16,8 +16,8 @@ public final class Translator {
     public static final Translator ENGLISH = new Translator("en", Map.of(), Map.of());
 
     private static final Pattern PLACEHOLDER = Pattern.compile("( ?)\\{(\\d)}( ?)");
-    private static final ThreadLocal<@Nullable Translator> OF_THREAD = new ThreadLocal<>();
-    private static volatile Translator ofPrompt = ENGLISH;
+    private static final ThreadLocal<@Nullable Translator> THREAD_TRANSLATOR = new ThreadLocal<>();
+    private static volatile Translator globalTranslator = ENGLISH;
 
     private final String language;
     private final Map<String, String> texts;
@@ -32,19 +32,19 @@ public final class Translator {
 
     /** The language in which this thread shows text. */
     public static Translator current() {
-        return Objects.requireNonNullElse(OF_THREAD.get(), ofPrompt);
+        return Objects.requireNonNullElse(THREAD_TRANSLATOR.get(), globalTranslator);
     }
 
     /** Makes this the language of all threads. */
     public void select() {
-        ofPrompt = this;
+        globalTranslator = this;
     }
 
     /** Makes this the language of this thread, until the result is closed. */
     public Scope selectForThread() {
-        Translator outer = OF_THREAD.get();
-        OF_THREAD.set(this);
-        return () -> OF_THREAD.set(outer);
+        Translator outer = THREAD_TRANSLATOR.get();
+        THREAD_TRANSLATOR.set(this);
+        return () -> THREAD_TRANSLATOR.set(outer);
     }
 
     public interface Scope extends AutoCloseable {
@@ -58,7 +58,7 @@ public final class Translator {
     }
 
     /** The name of a language, as its speakers write it. */
-    public static String ownName(String tag) {
+    public static String nativeName(String tag) {
         Locale locale = Locale.forLanguageTag(tag);
         return locale.getDisplayName(locale);
     }
@@ -106,27 +106,30 @@ public final class Translator {
             // Chinese has spaces only around Latin words, and the template cannot know the argument, so the spaces are
             // adjusted here.
             String argument = arguments.get(index);
-            boolean joinsLeft = joins(template, found.start() - 1, argument, 0);
-            boolean joinsRight = joins(argument, argument.length() - 1, template, found.end());
+            boolean omitsLeftSpace = omitsSpace(template, found.start() - 1, argument, 0);
+            boolean omitsRightSpace = omitsSpace(argument, argument.length() - 1, template, found.end());
             return Matcher.quoteReplacement(
-                    (joinsLeft ? "" : found.group(1)) + argument + (joinsRight ? "" : found.group(3)));
+                    (omitsLeftSpace ? "" : found.group(1)) + argument + (omitsRightSpace ? "" : found.group(3)));
         });
     }
 
     /** Returns {@code second}, which follows {@code first} in a line, without its leading space after full-width punctuation. */
-    public String after(String first, String second) {
-        boolean isRedundant =
-                !isEnglish() && isMark(first, first.length() - 1) && second.startsWith(" ") && !second.startsWith("  ");
+    public String withoutRedundantSpace(String first, String second) {
+        boolean isRedundant = !isEnglish()
+                && isFullWidthPunctuation(first, first.length() - 1)
+                && second.startsWith(" ")
+                && !second.startsWith("  ");
         return isRedundant ? second.substring(1) : second;
     }
 
     /** Whether a single space between these two characters is omitted. Several spaces are kept, because they align text. */
-    private static boolean joins(String left, int last, String right, int first) {
-        return (isHan(left, last) && isHan(right, first)) || (isMark(left, last) && !right.startsWith(" ", first));
+    private static boolean omitsSpace(String left, int last, String right, int first) {
+        return (isHan(left, last) && isHan(right, first))
+                || (isFullWidthPunctuation(left, last) && !right.startsWith(" ", first));
     }
 
     /** Whether the character is full-width punctuation, which needs no space after it. */
-    private static boolean isMark(String text, int index) {
+    private static boolean isFullWidthPunctuation(String text, int index) {
         return index >= 0 && "。：，；、？！".indexOf(text.charAt(index)) >= 0;
     }
 
@@ -142,7 +145,7 @@ public final class Translator {
             return english;
         }
         String text = english.replace(key, translated);
-        return text.endsWith(" ") && isMark(text, text.length() - 2) ? text.stripTrailing() : text;
+        return text.endsWith(" ") && isFullWidthPunctuation(text, text.length() - 2) ? text.stripTrailing() : text;
     }
 
     public String markdown(String english) {

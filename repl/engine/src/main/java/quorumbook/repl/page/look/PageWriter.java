@@ -76,7 +76,8 @@ public final class PageWriter {
         String previous = "";
         for (Span span : line.spans()) {
             StyledText styled = StyledText.of(span, displayMode);
-            runs.add(new StyledText(styled.style(), Translator.current().after(previous, styled.text())));
+            runs.add(new StyledText(
+                    styled.style(), Translator.current().withoutRedundantSpace(previous, styled.text())));
             previous = styled.text();
         }
         return runs;

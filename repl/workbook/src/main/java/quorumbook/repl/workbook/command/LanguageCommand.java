@@ -28,12 +28,12 @@ final class LanguageCommand implements CommandHandler<Workbook> {
             page.table(
                     List.of(),
                     tags.stream()
-                            .map(tag -> List.of(Span.code("/language " + tag), Span.plain(Translator.ownName(tag))))
+                            .map(tag -> List.of(Span.code("/language " + tag), Span.plain(Translator.nativeName(tag))))
                             .toList());
             return Reply.done(page.line(current()).build());
         }
         String name = tags.stream()
-                .filter(tag -> Translator.ownName(tag).equalsIgnoreCase(arguments.text()))
+                .filter(tag -> Translator.nativeName(tag).equalsIgnoreCase(arguments.text()))
                 .findFirst()
                 .orElse(arguments.text());
         try {
@@ -55,6 +55,7 @@ final class LanguageCommand implements CommandHandler<Workbook> {
 
     private static Span current() {
         return Span.good(Texts.of(
-                "The language is {0}.", Translator.ownName(Translator.current().language())));
+                "The language is {0}.",
+                Translator.nativeName(Translator.current().language())));
     }
 }
