@@ -23,11 +23,11 @@ public final class BackgroundCall {
         }
         String java =
                 JavaOutline.unescaped(input).substring(0, code.length() - 1).strip();
-        boolean isMeant = JavaOutline.of(java).endsDeclaration()
+        boolean isBackgroundCall = JavaOutline.of(java).endsDeclaration()
                 || lastStatement(java)
                         .filter(last -> canBeJob(last) || declaresObject(last))
                         .isPresent();
-        return Optional.of(java).filter(any -> isMeant);
+        return Optional.of(java).filter(any -> isBackgroundCall);
     }
 
     /** Whether the Java ends with a call, block, loop or similar statement. A declaration would be lost in the background job's JVM. */

@@ -33,7 +33,7 @@ final class CommandNormalizer {
     private final Consumer<Correction> corrections;
 
     /** The index of the word that is a znode's value. A value may be any word, even {@code #1}, which looks like a comment. */
-    private int value = NONE;
+    private int valueIndex = NONE;
 
     private boolean isValueOptional;
 
@@ -50,19 +50,19 @@ final class CommandNormalizer {
         if (command.length() > MAX_LENGTH) {
             return command;
         }
-        CommandNormalizer line =
+        CommandNormalizer normalizer =
                 new CommandNormalizer(command, language == Language.ZK ? Quoting.ZK_CLI : Quoting.SHELL, corrections);
-        line.correctDashes(language);
+        normalizer.correctDashes(language);
         if (language == Language.ZK) {
-            line.findValue();
-            line.correctPaths();
-            line.removeComment(0);
-            line.removeSemicolon();
+            normalizer.findValue();
+            normalizer.correctPaths();
+            normalizer.removeComment(0);
+            normalizer.removeSemicolon();
         } else if (language == Language.KAFKA || language == Language.ZK_SERVER) {
-            line.removeComment(line.tool());
-            line.correctAddressesAndPipes();
+            normalizer.removeComment(normalizer.toolIndex());
+            normalizer.correctAddressesAndPipes();
         }
-        return line.text();
+        return normalizer.text();
     }
 
     private String word(int index) {
@@ -70,7 +70,7 @@ final class CommandNormalizer {
     }
 
     /** The index of the Kafka tool's name, or 0. The words before it, such as the arguments of {@code echo}, are data. */
-    private int tool() {
+    private int toolIndex() {
         for (int index = 0; index < words.size(); index++) {
             if (word(index).length() <= ShellLines.MAX_LINE_LENGTH
                     && KAFKA_TOOL.matcher(word(index)).matches()) {
@@ -82,18 +82,18 @@ final class CommandNormalizer {
 
     /** Word processors turn both {@code -} and {@code --} into a long dash, so the tool's option syntax determines which one to restore. */
     private void correctDashes(Language language) {
-        int tool = language == Language.ZK ? 0 : tool();
-        boolean isZk = language == Language.ZK || (language == Language.SHELL && tool == 0);
-        boolean isSet = isZk && (word(0).equals("set") || word(1).equals("set"));
+        int toolIndex = language == Language.ZK ? 0 : toolIndex();
+        boolean isZk = language == Language.ZK || (language == Language.SHELL && toolIndex == 0);
+        boolean isSetCommand = isZk && (word(0).equals("set") || word(1).equals("set"));
         boolean inFilter = false;
-        for (int index = tool + 1; index < words.size(); index++) {
+        for (int index = toolIndex + 1; index < words.size(); index++) {
             inFilter |= word(index).startsWith("|") || word(index).equals("｜");
             Matcher option = OPTION.matcher(word(index));
             if (!option.matches() || isAscii(word(index).substring(0, option.end(2)))) {
                 continue;
             }
             String name = Typography.withPlainDashes(option.group(2));
-            boolean isData = (isSet && index == words.size() - 1)
+            boolean isData = (isSetCommand && index == words.size() - 1)
                     || (isZk && !inFilter && !ZK_OPTION.matcher(name).matches());
             if (!isData) {
                 correct(
@@ -109,7 +109,7 @@ final class CommandNormalizer {
     /** Replaces the full-width slashes of a znode path. A path that begins with a plain slash is valid, and is not changed. */
     private void correctPaths() {
         for (int index = 1;
-                index < words.size() && index != value && !word(index).startsWith("/");
+                index < words.size() && index != valueIndex && !word(index).startsWith("/");
                 index++) {
             if (word(index).startsWith("、") || word(index).startsWith("／")) {
                 correct(index, word(index).replaceAll("[、／]", "/"));
@@ -119,7 +119,7 @@ final class CommandNormalizer {
     }
 
     private void correctAddressesAndPipes() {
-        for (int index = tool() + 1; index < words.size(); index++) {
+        for (int index = toolIndex() + 1; index < words.size(); index++) {
             if (word(index).equals("｜") && index + 1 < words.size()) {
                 correct(index, "|");
             } else if (word(index - 1).startsWith("--b")
@@ -148,7 +148,7 @@ final class CommandNormalizer {
             }
         }
         if (operands.size() > 2 && ZK_COMMANDS_WITH_VALUE.contains(word(operands.get(0)))) {
-            value = operands.get(2);
+            valueIndex = operands.get(2);
             isValueOptional = word(operands.get(0)).equals("create");
             joinValue();
         }
@@ -156,14 +156,16 @@ final class CommandNormalizer {
 
     /** Joins the words of a value that only special spaces (such as no-break spaces) separate, because zkCli does not split there. */
     private void joinValue() {
-        while (value + 1 < words.size()
-                && !Typography.isQuote(word(value).charAt(0))
-                && !startsComment(word(value))
-                && words.get(value + 1).gap().chars().allMatch(each -> Typography.isSpecialSpace((char) each))
-                && !mayFollowValue(word(value + 1))) {
-            Word first = words.get(value);
-            Word second = words.remove(value + 1);
-            words.set(value, new Word(first.gap(), first.text() + second.gap() + second.text(), first.corrections()));
+        while (valueIndex + 1 < words.size()
+                && !Typography.isQuote(word(valueIndex).charAt(0))
+                && !startsComment(word(valueIndex))
+                && words.get(valueIndex + 1).gap().chars().allMatch(each -> Typography.isSpecialSpace((char) each))
+                && !mayFollowValue(word(valueIndex + 1))) {
+            Word first = words.get(valueIndex);
+            Word second = words.remove(valueIndex + 1);
+            words.set(
+                    valueIndex,
+                    new Word(first.gap(), first.text() + second.gap() + second.text(), first.corrections()));
         }
     }
 
@@ -194,7 +196,7 @@ final class CommandNormalizer {
 
     private boolean isComment(int index) {
         String next = word(index + 1);
-        if (index == value) {
+        if (index == valueIndex) {
             // This word starts a comment if the value is optional and the next word, such as an invalid ACL, cannot
             // follow a value.
             return isValueOptional && !mayFollowValue(next);
@@ -203,7 +205,8 @@ final class CommandNormalizer {
             return true;
         }
         String before = word(index - 1);
-        boolean mayBeArgument = index < value || TAKES_ARGUMENT.matcher(before).matches();
+        boolean mayBeArgument =
+                index < valueIndex || TAKES_ARGUMENT.matcher(before).matches();
         return !mayBeArgument
                 || (word(index).equals("//")
                         && !next.isEmpty()
@@ -221,7 +224,8 @@ final class CommandNormalizer {
         boolean isQuoted = Typography.isQuote(text.charAt(0));
         boolean isData = isQuoted
                 ? rest.length() < 2 || !rest.endsWith(text.substring(0, 1))
-                : rest.contains(";") || (last == value && (rest.isEmpty() || (text.endsWith("；") && !isAscii(rest))));
+                : rest.contains(";")
+                        || (last == valueIndex && (rest.isEmpty() || (text.endsWith("；") && !isAscii(rest))));
         if (!isData) {
             Word word = words.get(last);
             words.set(last, new Word(word.gap(), rest, word.corrections()));

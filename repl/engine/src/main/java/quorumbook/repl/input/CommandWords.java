@@ -76,12 +76,12 @@ final class CommandWords {
 
     private void takeQuotation(char opening) {
         char plain = Typography.plainQuote(opening);
-        int plainEnd = plainClosing(plain);
+        int plainEnd = indexOfPlainClosingQuote(plain);
         if (opening == plain && plainEnd >= 0) {
             copyTo(plainEnd + 1);
             return;
         }
-        int curlyEnd = curlyClosing(plain);
+        int curlyEnd = indexOfCurlyClosingQuote(plain);
         int end = curlyEnd < 0 ? plainEnd : curlyEnd;
         if (end < 0) {
             // A plain quote may be closed on the next line, so the rest of this line is quoted.
@@ -95,7 +95,7 @@ final class CommandWords {
         at = end + 1;
     }
 
-    private int plainClosing(char quote) {
+    private int indexOfPlainClosingQuote(char quote) {
         boolean hasEscapes = quoting == Quoting.SHELL && quote == '"';
         for (int end = at + 1; end < line.length(); end += hasEscapes && line.charAt(end) == '\\' ? 2 : 1) {
             if (line.charAt(end) == quote) {
@@ -105,7 +105,7 @@ final class CommandWords {
         return -1;
     }
 
-    private int curlyClosing(char plain) {
+    private int indexOfCurlyClosingQuote(char plain) {
         for (int end = at + 1; end < line.length(); end++) {
             char each = line.charAt(end);
             if (each != plain && Typography.plainQuote(each) == plain && endsWord(end + 1)) {

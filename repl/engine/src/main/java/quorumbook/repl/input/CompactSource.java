@@ -13,13 +13,13 @@ import javax.lang.model.SourceVersion;
  */
 public final class CompactSource {
     /** In a submission, this marker line separates the compact file's text from the source files that it uses. */
-    private static final String MARK = "\n//// end of compact source file ";
+    private static final String END_MARKER = "\n//// end of compact source file ";
 
     private CompactSource() {}
 
     static boolean isCompact(String text) {
         if (!text.contains("main")
-                || text.contains(MARK)
+                || text.contains(END_MARKER)
                 || FileStructure.parse(text).packageEnd() > 0) {
             return false;
         }
@@ -34,31 +34,34 @@ public final class CompactSource {
         String stem = name.replaceFirst("\\.[^.]*$", "");
         // The wrapper class is named after the file, unless that name is invalid or would hide a class that the code
         // uses.
-        boolean isFree = SourceVersion.isName(stem) && !stem.contains(".") && !new JavaWords(text).contain(stem);
+        boolean isUsableName = SourceVersion.isName(stem) && !stem.contains(".") && !new JavaWords(text).contain(stem);
         int start = endOfImports(text);
         return new JavaFile(
                 name,
                 "%s final class %s { %s\n}"
                         .formatted(
-                                text.substring(0, start), isFree ? stem : "CompactSourceFile", text.substring(start)));
+                                text.substring(0, start),
+                                isUsableName ? stem : "CompactSourceFile",
+                                text.substring(start)));
     }
 
     /** Builds the submission for a compact file. {@code files} are the result of {@link #withClass}, then the files that it uses. */
     static String submission(String text, List<JavaFile> files) {
         String imports = implicitImports(files);
         boolean fitsFirstLine = imports.isEmpty() || text.matches("(?s)(?://|import\\s|\\R).*");
-        return imports + (fitsFirstLine ? "" : "\n") + text.stripTrailing() + MARK
-                + JavaSources.safe(files.get(0).name()) + "\n" + JavaSources.write(files.subList(1, files.size()));
+        return imports + (fitsFirstLine ? "" : "\n") + text.stripTrailing() + END_MARKER
+                + JavaSources.sanitizedName(files.get(0).name()) + "\n"
+                + JavaSources.write(files.subList(1, files.size()));
     }
 
     /** Converts the result of {@link #submission} into source files that javac can compile. Any other text is returned unchanged. */
-    public static String runnable(String submission) {
-        String[] halves = submission.split(MARK, 2);
+    public static String toSourceFiles(String submission) {
+        String[] halves = submission.split(END_MARKER, 2);
         if (halves.length < 2 || !halves[1].contains("\n") || !isCompact(halves[0])) {
             return submission;
         }
         String[] nameAndRest = halves[1].split("\n", 2);
-        return JavaSources.marked(withClass(nameAndRest[0], halves[0])) + nameAndRest[1];
+        return JavaSources.withMarker(withClass(nameAndRest[0], halves[0])) + nameAndRest[1];
     }
 
     private static int endOfImports(String text) {

@@ -14,15 +14,15 @@ public enum Correction {
     SEMICOLONS("commands that end in a semicolon", "the semicolon is ignored"),
     WRAPPED("commands that continue on the next line without a backslash", "the lines are joined");
 
-    private final String found;
+    private final String finding;
     private final String consequence;
 
-    Correction(String found, String consequence) {
-        this.found = found;
+    Correction(String finding, String consequence) {
+        this.finding = finding;
         this.consequence = consequence;
     }
 
     String remark(String file, int firstLine) {
-        return Texts.of("{0} has {1}, first in line {2}; {3}.", file, found, firstLine, consequence);
+        return Texts.of("{0} has {1}, first in line {2}; {3}.", file, finding, firstLine, consequence);
     }
 }

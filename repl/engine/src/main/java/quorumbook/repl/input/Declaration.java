@@ -42,10 +42,10 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
         if (!leadingImports.lookingAt()) {
             return members(java, code);
         }
-        String blanks = " ".repeat(leadingImports.end());
+        String spaces = " ".repeat(leadingImports.end());
         List<Declaration> all = new ArrayList<>(imports(leadingImports.group().stripTrailing()));
         if (leadingImports.end() < code.length()) {
-            all.addAll(members(blanks + java.substring(blanks.length()), blanks + code.substring(blanks.length())));
+            all.addAll(members(spaces + java.substring(spaces.length()), spaces + code.substring(spaces.length())));
         }
         return all;
     }
@@ -53,7 +53,7 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
     private static List<Declaration> members(String java, String code) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(java);
         if (parsed.hasErrors()) {
-            return code.contains("{") ? byHeading(code) : List.of();
+            return code.contains("{") ? fromHeader(code) : List.of();
         }
         return parsed.members().stream()
                 .flatMap(each -> of(each, parsed.start(each), Math.min(code.length(), parsed.end(each))).stream())
@@ -61,13 +61,13 @@ public record Declaration(Kind kind, String name, List<String> parameters, int s
     }
 
     /** Finds a declaration from its header alone, so that a syntax error in the body or the parameters does not hide it. */
-    private static List<Declaration> byHeading(String code) {
+    private static List<Declaration> fromHeader(String code) {
         int start = code.length() - code.stripLeading().length();
-        ParsedMembers heading = ParsedMembers.ofSnippets(code.substring(0, code.indexOf('{')) + "{}");
+        ParsedMembers header = ParsedMembers.ofSnippets(code.substring(0, code.indexOf('{')) + "{}");
         Predicate<Tree> beginsAsMethod = tree ->
-                tree instanceof MethodTree method && method.getReturnType() != null && heading.start(method) == start;
-        return heading.members().stream()
-                .filter(each -> !heading.hasErrors() || beginsAsMethod.test(each))
+                tree instanceof MethodTree method && method.getReturnType() != null && header.start(method) == start;
+        return header.members().stream()
+                .filter(each -> !header.hasErrors() || beginsAsMethod.test(each))
                 .flatMap(each -> of(each, start, code.length()).stream())
                 .filter(each -> SourceVersion.isName(each.name))
                 .toList();

@@ -47,7 +47,7 @@ public record InputReader(Predicate<String> needsMoreJava) {
      * {@code main} method, a call of that method is added. {@link SealedOrder} reorders sealed types.
      */
     public List<String> inputs(String text) {
-        List<String> inputs = inRunningOrder(CompactSource.runnable(text));
+        List<String> inputs = inRunningOrder(CompactSource.toSourceFiles(text));
         return MainMethod.withCall(inputs, List.of()).orElse(inputs);
     }
 
@@ -141,13 +141,14 @@ public record InputReader(Predicate<String> needsMoreJava) {
                         .collect(Collectors.joining("\n")));
         int start = 0;
         while (start < lines.size()) {
-            boolean isMarked = JavaSources.beginsFile(lines.get(start));
-            Optional<JavaFile> header = isMarked ? Optional.empty() : packageDeclaration(lines, start);
-            int sourcesEnd =
-                    isMarked ? JavaSources.end(lines, start) : header.isPresent() ? endOfTypes(lines, start) : start;
+            boolean hasFileMarker = JavaSources.beginsFile(lines.get(start));
+            Optional<JavaFile> header = hasFileMarker ? Optional.empty() : packageDeclaration(lines, start);
+            int sourcesEnd = hasFileMarker
+                    ? JavaSources.end(lines, start)
+                    : header.isPresent() ? endOfTypes(lines, start) : start;
             if (sourcesEnd > start) {
                 // Include the comments at the top, so that line numbers match those of the file.
-                int first = inputs.isEmpty() && !isMarked ? 0 : start;
+                int first = inputs.isEmpty() && !hasFileMarker ? 0 : start;
                 inputs.add(new Input(join(lines, first, sourcesEnd), first));
                 start = sourcesEnd;
                 continue;
@@ -263,9 +264,9 @@ public record InputReader(Predicate<String> needsMoreJava) {
             // Skip to the closing brace without the parser. After an error the parser would split a method, and the
             // rest of its body would run as statements. If the braces never close, use the parser, or one typo would
             // hide all of the remaining text.
-            int closed = bracesClose ? endOfBraces(lines, start, end) : -1;
-            bracesClose = closed >= 0;
-            end = Math.max(end, closed);
+            int closingLineEnd = bracesClose ? endOfBraces(lines, start, end) : -1;
+            bracesClose = closingLineEnd >= 0;
+            end = Math.max(end, closingLineEnd);
             String java = join(lines, start, end);
             if (end == lines.size() || isOnlyComments(java)) {
                 return end;
@@ -316,9 +317,10 @@ public record InputReader(Predicate<String> needsMoreJava) {
     }
 
     private boolean needsMore(String java) {
-        boolean isForShell =
-                ShellAssignment.of(java).filter(ShellAssignment::hasCapitalName).isPresent();
-        return !isForShell && (awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java)));
+        boolean isShellAssignment = ShellAssignment.of(java)
+                .filter(ShellAssignment::hasUpperCaseName)
+                .isPresent();
+        return !isShellAssignment && (awaitsDeclaration(java) || needsMoreJava.test(JavaOutline.unescaped(java)));
     }
 
     /** Whether the Java ends in annotations or modifiers whose declaration has not begun yet. JShell would report that as an error. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A Java source file. Its structure is parsed with javac when it is first needed. Not thread-safe. */
 public final class JavaFile {
     /** The class that has {@code zk}, {@code report} and the other predefined names. */
-    public static final String WORKBOOK = "quorumbook.Workbook";
+    public static final String WORKBOOK_CLASS = "quorumbook.Workbook";
 
     public static final String SUFFIX = ".java";
 
@@ -98,7 +98,7 @@ public final class JavaFile {
     }
 
     /** This file with spaces in place of the types that have these qualified names, so that line numbers stay. */
-    public JavaFile without(Collection<String> qualifiedNames) {
+    public JavaFile withoutTypes(Collection<String> qualifiedNames) {
         StringBuilder rest = new StringBuilder(text);
         for (ClassTree type : types()) {
             if (qualifiedNames.contains(
@@ -115,7 +115,7 @@ public final class JavaFile {
 
     public boolean usesWorkbookClass() {
         return text.contains("Workbook")
-                && structure().names().stream().anyMatch(each -> (each + ".").startsWith(WORKBOOK + "."));
+                && structure().names().stream().anyMatch(each -> (each + ".").startsWith(WORKBOOK_CLASS + "."));
     }
 
     /** Whether the file declares types, and javac's parser accepts the whole file. */

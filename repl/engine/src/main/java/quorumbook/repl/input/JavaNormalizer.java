@@ -17,8 +17,8 @@ final class JavaNormalizer {
     /** In a text block that was opened with word-processor quotes, and so may be closed with them. */
     private boolean isInCurlyTextBlock;
 
-    private int brackets;
-    private char lastCode = ';';
+    private int bracketDepth;
+    private char lastCodeChar = ';';
 
     JavaNormalizer(Consumer<Correction> corrections) {
         this.corrections = corrections;
@@ -29,17 +29,17 @@ final class JavaNormalizer {
     }
 
     boolean isInBrackets() {
-        return brackets > 0;
+        return bracketDepth > 0;
     }
 
     boolean endsWithOperator() {
-        return CONTINUING_OPERATORS.indexOf(lastCode) >= 0;
+        return CONTINUING_OPERATORS.indexOf(lastCodeChar) >= 0;
     }
 
     /** Forgets open brackets, so that one typo does not affect the inputs after it. */
     void endInput() {
-        brackets = 0;
-        lastCode = ';';
+        bracketDepth = 0;
+        lastCodeChar = ';';
     }
 
     String normalize(String line) {
@@ -57,7 +57,7 @@ final class JavaNormalizer {
                 || JavaScanner.beginsComment(line, at)
                 || line.startsWith(JavaScanner.TEXT_BLOCK_QUOTES, at)) {
             JavaScanner.Region region = scanner.next(line, at);
-            lastCode = region.kind() == JavaScanner.Kind.COMMENT ? lastCode : '"';
+            lastCodeChar = region.kind() == JavaScanner.Kind.COMMENT ? lastCodeChar : '"';
             return copy(line, at, region.end());
         }
         char next = Typography.plainPunctuation(line.charAt(at));
@@ -66,7 +66,7 @@ final class JavaNormalizer {
             out.append(Typography.isZeroWidth(next) ? "" : " ");
             return at + 1;
         }
-        lastCode = Character.isWhitespace(next) ? lastCode : next;
+        lastCodeChar = Character.isWhitespace(next) ? lastCodeChar : next;
         // A text block's opening quotes end their line. Three quotes in the middle of a line, as in "“", are an
         // ordinary literal.
         if (next != '"'
@@ -74,12 +74,12 @@ final class JavaNormalizer {
                 && Typography.withPlainSpaces(line.substring(at + TEXT_BLOCK_QUOTES))
                         .isBlank()) {
             isInCurlyTextBlock = true;
-            return quotes(line, at, TEXT_BLOCK_QUOTES);
+            return writePlainQuotes(line, at, TEXT_BLOCK_QUOTES);
         }
         if (Typography.isQuote(next)) {
-            return literal(line, at);
+            return writeLiteral(line, at);
         }
-        brackets = Math.max(0, brackets + ("({[".indexOf(next) >= 0 ? 1 : ")}]".indexOf(next) >= 0 ? -1 : 0));
+        bracketDepth = Math.max(0, bracketDepth + ("({[".indexOf(next) >= 0 ? 1 : ")}]".indexOf(next) >= 0 ? -1 : 0));
         if (next != line.charAt(at)) {
             corrections.accept(Correction.PUNCTUATION);
         }
@@ -90,13 +90,13 @@ final class JavaNormalizer {
     private int inCurlyTextBlock(String line, int at) {
         if (hasThreeQuotes(line, at)) {
             isInCurlyTextBlock = false;
-            return quotes(line, at, TEXT_BLOCK_QUOTES);
+            return writePlainQuotes(line, at, TEXT_BLOCK_QUOTES);
         }
         return copy(line, at, Math.min(line.length(), at + (line.charAt(at) == '\\' ? 2 : 1)));
     }
 
     /** Writes a literal. If it opens with a plain quote, a word-processor quote closes it only if no plain quote on the line does. */
-    private int literal(String line, int start) {
+    private int writeLiteral(String line, int start) {
         char opening = line.charAt(start);
         char plain = Typography.plainQuote(opening);
         int firstOfAnyKind = -1;
@@ -111,7 +111,7 @@ final class JavaNormalizer {
         if (end < 0) {
             return copy(line, start, line.length());
         }
-        return quotes(line, copy(line, quotes(line, start, 1), end), 1);
+        return writePlainQuotes(line, copy(line, writePlainQuotes(line, start, 1), end), 1);
     }
 
     private static boolean hasThreeQuotes(String line, int at) {
@@ -121,7 +121,7 @@ final class JavaNormalizer {
                 && Typography.plainQuote(line.charAt(at + 2)) == '"';
     }
 
-    private int quotes(String line, int from, int count) {
+    private int writePlainQuotes(String line, int from, int count) {
         for (int at = from; at < from + count; at++) {
             char plain = Typography.plainQuote(line.charAt(at));
             if (plain != line.charAt(at)) {

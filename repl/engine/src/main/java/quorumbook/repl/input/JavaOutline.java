@@ -17,9 +17,9 @@ final class JavaOutline {
 
     private final JavaScanner scanner = new JavaScanner();
 
-    private int braces;
-    private int parentheses;
-    private char last;
+    private int braceDepth;
+    private int parenthesisDepth;
+    private char lastCodeChar;
     private boolean hasCode;
     private boolean hasUnclosedLiteral;
 
@@ -80,23 +80,26 @@ final class JavaOutline {
         for (int at = 0; at < masked.length(); at++) {
             char next = masked.charAt(at);
             hasCode |= !Character.isWhitespace(next);
-            last = Character.isWhitespace(next) ? last : next;
-            braces += next == '{' ? 1 : next == '}' ? -1 : 0;
-            parentheses = next == ';' ? 0 : parentheses + (next == '(' ? 1 : next == ')' ? -1 : 0);
+            lastCodeChar = Character.isWhitespace(next) ? lastCodeChar : next;
+            braceDepth += next == '{' ? 1 : next == '}' ? -1 : 0;
+            parenthesisDepth = next == ';' ? 0 : parenthesisDepth + (next == '(' ? 1 : next == ')' ? -1 : 0);
         }
     }
 
     /** Whether a comment, text block or brace is open. Braces are ignored after an unterminated string, which may hide some braces. */
     boolean isOpen() {
-        return scanner.isOpen() || (braces > 0 && !hasUnclosedLiteral);
+        return scanner.isOpen() || (braceDepth > 0 && !hasUnclosedLiteral);
     }
 
     boolean endsDeclaration() {
-        return !scanner.isOpen() && braces <= 0 && parentheses <= 0 && (last == ';' || last == '}');
+        return !scanner.isOpen()
+                && braceDepth <= 0
+                && parenthesisDepth <= 0
+                && (lastCodeChar == ';' || lastCodeChar == '}');
     }
 
     boolean hasUnclosedBrace() {
-        return braces > 0;
+        return braceDepth > 0;
     }
 
     boolean hasUnclosedLiteralOrComment() {
@@ -104,7 +107,7 @@ final class JavaOutline {
     }
 
     boolean hasStrayBrace() {
-        return braces < 0;
+        return braceDepth < 0;
     }
 
     boolean hasCode() {

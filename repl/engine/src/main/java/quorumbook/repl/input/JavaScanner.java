@@ -23,7 +23,7 @@ public final class JavaScanner {
     }
 
     /** The kind of region that is still open at the end of the previous line: a comment or a text block, or else {@code CODE}. */
-    private Kind open = Kind.CODE;
+    private Kind openRegionKind = Kind.CODE;
 
     JavaScanner() {}
 
@@ -41,7 +41,7 @@ public final class JavaScanner {
     }
 
     boolean isOpen() {
-        return open != Kind.CODE;
+        return openRegionKind != Kind.CODE;
     }
 
     static boolean beginsComment(String text, int at) {
@@ -50,7 +50,7 @@ public final class JavaScanner {
 
     Region next(String text, int start) {
         if (isOpen()) {
-            return upTo(open == Kind.COMMENT ? "*/" : TEXT_BLOCK_QUOTES, open, text, start, start);
+            return upTo(openRegionKind == Kind.COMMENT ? "*/" : TEXT_BLOCK_QUOTES, openRegionKind, text, start, start);
         }
         if (text.startsWith("//", start)) {
             int lineEnd = text.indexOf('\n', start);
@@ -77,14 +77,14 @@ public final class JavaScanner {
         return new Region(Kind.CODE, start, end, true);
     }
 
-    private Region upTo(String closer, Kind kind, String text, int start, int content) {
+    private Region upTo(String closer, Kind kind, String text, int start, int contentStart) {
         boolean spansLines = kind == Kind.COMMENT || kind == Kind.TEXT_BLOCK;
-        int at = content;
+        int at = contentStart;
         while (at < text.length() && !text.startsWith(closer, at) && (spansLines || text.charAt(at) != '\n')) {
             at += kind != Kind.COMMENT && text.charAt(at) == '\\' ? 2 : 1;
         }
         boolean isClosed = text.startsWith(closer, at);
-        open = spansLines && !isClosed ? kind : Kind.CODE;
+        openRegionKind = spansLines && !isClosed ? kind : Kind.CODE;
         return new Region(kind, start, isClosed ? at + closer.length() : Math.min(at, text.length()), isClosed);
     }
 }

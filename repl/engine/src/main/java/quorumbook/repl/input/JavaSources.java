@@ -43,14 +43,14 @@ public record JavaSources(List<JavaFile> files, boolean isMarked) {
     }
 
     static String write(List<JavaFile> files) {
-        return files.stream().map(JavaSources::marked).collect(Collectors.joining("", "", END + "\n"));
+        return files.stream().map(JavaSources::withMarker).collect(Collectors.joining("", "", END + "\n"));
     }
 
-    static String marked(JavaFile file) {
-        return BEGIN + safe(file.name()) + "\n" + file.text().stripTrailing() + "\n";
+    static String withMarker(JavaFile file) {
+        return BEGIN + sanitizedName(file.name()) + "\n" + file.text().stripTrailing() + "\n";
     }
 
-    static String safe(String fileName) {
+    static String sanitizedName(String fileName) {
         return fileName.replaceAll("[^\\p{L}\\p{N}$ ().-]", "_");
     }
 

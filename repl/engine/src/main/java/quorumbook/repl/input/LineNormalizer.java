@@ -41,12 +41,12 @@ final class LineNormalizer {
     private final Set<String> promptNames;
     private final StringBuilder result = new StringBuilder();
     private final Map<Correction, Integer> firstLines = new EnumMap<>(Correction.class);
-    private final JavaNormalizer java = new JavaNormalizer(this::note);
+    private final JavaNormalizer java = new JavaNormalizer(this::recordCorrection);
     private final Map<Integer, Integer> commandEnds = new HashMap<>();
-    private Output output;
+    private Output expectedOutput;
 
     /** The number of lines read so far, which is also the number of the current line. */
-    private int taken;
+    private int linesRead;
 
     /** The number of lines joined to the current input. As many empty lines are added, so that later lines keep their numbers. */
     private int joinedLines;
@@ -55,7 +55,7 @@ final class LineNormalizer {
     LineNormalizer(String text, Set<String> promptNames) {
         this.lines = text.lines().toList();
         this.promptNames = new HashSet<>(promptNames);
-        this.output = promptNames.isEmpty() ? Output.NONE : Output.WORKBOOK;
+        this.expectedOutput = promptNames.isEmpty() ? Output.NONE : Output.WORKBOOK;
     }
 
     Set<String> promptNames() {
@@ -63,14 +63,14 @@ final class LineNormalizer {
     }
 
     NormalizedText normalize() {
-        while (taken < lines.size()) {
-            int start = taken;
+        while (linesRead < lines.size()) {
+            int start = linesRead;
             int end = endOfValidJava();
-            result.append(end > taken ? take(end) : next()).append('\n');
+            result.append(end > linesRead ? readLinesUpTo(end) : next()).append('\n');
             if (joinedLines > 0) {
-                commandEnds.put(start, taken);
+                commandEnds.put(start, linesRead);
             }
-            if (taken < lines.size()) {
+            if (linesRead < lines.size()) {
                 result.append("\n".repeat(joinedLines));
             }
             joinedLines = 0;
@@ -78,61 +78,61 @@ final class LineNormalizer {
         return new NormalizedText(result.toString(), firstLines, commandEnds);
     }
 
-    /** The end index of the valid source file that begins here, which is never corrected. Returns {@link #taken} if there is none. */
+    /** The end index of the valid source file that begins here, which is never corrected. Returns {@link #linesRead} if there is none. */
     private int endOfValidJava() {
-        int end = JavaSources.beginsFile(lines.get(taken))
-                ? JavaSources.endOfFile(lines, taken)
-                : taken == 0 ? lines.size() : taken;
-        return new JavaFile("", String.join("\n", lines.subList(taken, end))).isValid() ? end : taken;
+        int end = JavaSources.beginsFile(lines.get(linesRead))
+                ? JavaSources.endOfFile(lines, linesRead)
+                : linesRead == 0 ? lines.size() : linesRead;
+        return new JavaFile("", String.join("\n", lines.subList(linesRead, end))).isValid() ? end : linesRead;
     }
 
-    private String take(int end) {
-        String text = String.join("\n", lines.subList(taken, end));
-        taken = end;
+    private String readLinesUpTo(int end) {
+        String text = String.join("\n", lines.subList(linesRead, end));
+        linesRead = end;
         return text;
     }
 
-    private void note(Correction correction) {
-        firstLines.putIfAbsent(correction, taken);
+    private void recordCorrection(Correction correction) {
+        firstLines.putIfAbsent(correction, linesRead);
     }
 
     private String next() {
         if (java.isInCommentOrTextBlock()) {
             return java.normalize(continuation());
         }
-        String line = withoutMarkdown(lines.get(taken++));
+        String line = withoutMarkdown(lines.get(linesRead++));
         String plain = Typography.withPlainDashes(Typography.withPlainSpaces(line));
-        int typedFrom = Math.max(continuationPrompt(plain), prompt(plain));
+        int typedFrom = Math.max(continuationPromptLength(plain), promptLength(plain));
         if (typedFrom > 0) {
-            note(Correction.PROMPTS);
+            recordCorrection(Correction.PROMPTS);
             String typed = plain.substring(typedFrom);
             Language language = Language.of(typed);
-            output = language == Language.COMMAND
+            expectedOutput = language == Language.COMMAND
                     ? Output.WORKBOOK
                     : language == Language.JAVA ? Output.JAVA : Output.TOOL;
-            return input(line.substring(typedFrom), typed);
+            return normalizeInput(line.substring(typedFrom), typed);
         }
-        if (output != Output.NONE && !plain.isBlank() && !continuesJava(plain)) {
-            if (!Transcript.isInput(plain) || (output == Output.WORKBOOK && plain.startsWith(" "))) {
-                note(Correction.OUTPUT);
+        if (expectedOutput != Output.NONE && !plain.isBlank() && !continuesJava(plain)) {
+            if (!Transcript.isInput(plain) || (expectedOutput == Output.WORKBOOK && plain.startsWith(" "))) {
+                recordCorrection(Correction.OUTPUT);
                 return "";
             }
-            output = plain.stripLeading().startsWith("//") ? output : Output.NONE;
+            expectedOutput = plain.stripLeading().startsWith("//") ? expectedOutput : Output.NONE;
         }
-        return input(line, plain);
+        return normalizeInput(line, plain);
     }
 
     private String withoutMarkdown(String line) {
         Matcher inline = INLINE_CODE.matcher(line);
         String code = inline.matches() ? inline.group(2) : FENCE.matcher(line).matches() ? "" : line;
         if (!code.equals(line)) {
-            note(Correction.MARKDOWN);
+            recordCorrection(Correction.MARKDOWN);
         }
         return code;
     }
 
     /** The length of the line's prompt; 0 if it has none. */
-    private int prompt(String plain) {
+    private int promptLength(String plain) {
         Optional<Prompt> found = Transcript.prompt(plain);
         if (found.isEmpty()) {
             return 0;
@@ -147,37 +147,37 @@ final class LineNormalizer {
                 ? !isInJava
                         && (followsShellPrompt(typed)
                                 || (plain.startsWith("[zk")
-                                        && ShellLines.unlessVariable(typed).isPresent()))
+                                        && ShellLines.translateAmbiguous(typed).isPresent()))
                 : promptNames.contains(name) && !(isInJava && plain.startsWith(" "));
         return isPrompt ? found.get().end() : 0;
     }
 
     private boolean followsShellPrompt(String typed) {
         return Transcript.provesPrompt("", typed)
-                || (output != Output.NONE && (typed.isEmpty() || Transcript.isInput(typed)));
+                || (expectedOutput != Output.NONE && (typed.isEmpty() || Transcript.isInput(typed)));
     }
 
-    private int continuationPrompt(String plain) {
-        return promptNames.isEmpty() || output == Output.NONE ? 0 : Transcript.continuationPrompt(plain);
+    private int continuationPromptLength(String plain) {
+        return promptNames.isEmpty() || expectedOutput == Output.NONE ? 0 : Transcript.continuationPromptLength(plain);
     }
 
     /** Reads the next line as a continuation of the current input, and removes its continuation prompt. */
     private String continuation() {
-        String line = lines.get(taken++);
-        return line.substring(continuationPrompt(Typography.withPlainSpaces(line)));
+        String line = lines.get(linesRead++);
+        return line.substring(continuationPromptLength(Typography.withPlainSpaces(line)));
     }
 
     private boolean continuesJava(String plain) {
-        return output == Output.JAVA
+        return expectedOutput == Output.JAVA
                 && (java.isInBrackets()
                         || java.endsWithOperator()
                         || CONTINUES_JAVA.matcher(plain).lookingAt());
     }
 
-    private String input(String line, String plain) {
+    private String normalizeInput(String line, String plain) {
         if (!java.isInBrackets() && COMMAND_WITH_OTHER_SLASH.matcher(plain).matches()) {
-            note(Correction.PUNCTUATION);
-            return input(line.replaceFirst("[、／]", "/"), plain.replaceFirst("[、／]", "/"));
+            recordCorrection(Correction.PUNCTUATION);
+            return normalizeInput(line.replaceFirst("[、／]", "/"), plain.replaceFirst("[、／]", "/"));
         }
         Language language = Language.of(plain);
         boolean isTool = language == Language.ZK || language == Language.KAFKA;
@@ -201,8 +201,8 @@ final class LineNormalizer {
 
     /** Joins the further lines of a pasted log or stack trace to the {@code /search} command, so that they are not run as Java. */
     private String withRestOfError(String search) {
-        int end = taken;
-        for (int next = taken; next < lines.size(); next++) {
+        int end = linesRead;
+        for (int next = linesRead; next < lines.size(); next++) {
             String line = Typography.withPlainSpaces(lines.get(next));
             if (Transcript.isInput(line) || Transcript.prompt(line).isPresent()) {
                 break;
@@ -211,15 +211,15 @@ final class LineNormalizer {
                 end = next + 1;
             }
         }
-        joinedLines += end - taken;
-        return (search + " " + take(end).replace('\n', ' ')).stripTrailing();
+        joinedLines += end - linesRead;
+        return (search + " " + readLinesUpTo(end).replace('\n', ' ')).stripTrailing();
     }
 
     /** Reads and normalizes a whole command, including the lines after a backslash and its here-document. */
     private String shellCommand(String firstLine, Language language) {
         String command = withWrappedLines(firstLine, language);
-        int last = Math.min(lines.size(), taken + MAX_CONTINUED_LINES);
-        while (taken < last && ShellCommand.continuesOnNextLine(command, command.length())) {
+        int last = Math.min(lines.size(), linesRead + MAX_CONTINUED_LINES);
+        while (linesRead < last && ShellCommand.continuesOnNextLine(command, command.length())) {
             // Normalize the whole command again, because a quoted string may span lines.
             command = withWrappedLines(command + "\n" + continuation(), language);
         }
@@ -227,24 +227,25 @@ final class LineNormalizer {
         if (end.isPresent()) {
             return command + hereDocument(end.get(), command.contains("<<-"));
         }
-        return output == Output.TOOL ? withTypedRecords(command) : command;
+        return expectedOutput == Output.TOOL ? withTypedRecords(command) : command;
     }
 
     private String withWrappedLines(String typed, Language language) {
-        String command = CommandNormalizer.normalize(typed, language, this::note);
+        String command = CommandNormalizer.normalize(typed, language, this::recordCorrection);
         // In a pasted transcript, only an option continues a command. Any other line may be an error message about a
         // missing value.
-        while (taken < lines.size()
+        while (linesRead < lines.size()
                 && !ShellCommand.continuesOnNextLine(command, command.length())
-                && (output == Output.NONE || lines.get(taken).stripLeading().startsWith("-"))) {
-            Optional<String> joined = WrappedCommand.join(command, language, lines.get(taken));
+                && (expectedOutput == Output.NONE
+                        || lines.get(linesRead).stripLeading().startsWith("-"))) {
+            Optional<String> joined = WrappedCommand.join(command, language, lines.get(linesRead));
             if (joined.isEmpty()) {
                 break;
             }
-            note(Correction.WRAPPED);
-            taken++;
+            recordCorrection(Correction.WRAPPED);
+            linesRead++;
             joinedLines++;
-            command = CommandNormalizer.normalize(joined.get(), language, this::note);
+            command = CommandNormalizer.normalize(joined.get(), language, this::recordCorrection);
         }
         return command;
     }
@@ -252,7 +253,7 @@ final class LineNormalizer {
     private String hereDocument(String end, boolean isIndented) {
         StringBuilder document = new StringBuilder();
         String line = "";
-        while (taken < lines.size() && !line.equals(end)) {
+        while (linesRead < lines.size() && !line.equals(end)) {
             line = isIndented ? continuation().stripLeading() : continuation();
             document.append('\n').append(line);
         }
@@ -265,9 +266,9 @@ final class LineNormalizer {
         boolean readsRecords =
                 command.contains("kafka-console-producer") && !command.contains("<") && !command.contains("|");
         while (readsRecords
-                && taken < lines.size()
-                && PRODUCER_RECORD.matcher(lines.get(taken)).matches()) {
-            String typed = lines.get(taken++).substring(1);
+                && linesRead < lines.size()
+                && PRODUCER_RECORD.matcher(lines.get(linesRead)).matches()) {
+            String typed = lines.get(linesRead++).substring(1);
             if (!typed.isBlank() && !typed.matches(" ?\\^[CD].*")) {
                 records.add(typed);
             }

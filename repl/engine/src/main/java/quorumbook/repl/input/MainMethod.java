@@ -154,7 +154,7 @@ public final class MainMethod {
     private static Stream<Main> mains(ClassTree type, String name, int rank) {
         List<MethodTree> constructors =
                 methods(type).filter(each -> each.getReturnType() == null).toList();
-        boolean canCreate = !name.contains(".")
+        boolean canInstantiate = !name.contains(".")
                 && type.getKind() == Tree.Kind.CLASS
                 && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)
                 && (constructors.isEmpty()
@@ -162,7 +162,7 @@ public final class MainMethod {
                                 .anyMatch(each -> each.getParameters().isEmpty()));
         return Stream.concat(
                 methods(type)
-                        .filter(method -> isMain(method) && (isStatic(method) || canCreate))
+                        .filter(method -> isMain(method) && (isStatic(method) || canInstantiate))
                         .map(method -> new Main(name, method, rank)),
                 FileStructure.classesAmong(type.getMembers())
                         .filter(nested -> !nested.getModifiers().getFlags().contains(Modifier.PRIVATE))

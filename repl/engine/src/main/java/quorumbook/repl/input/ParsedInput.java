@@ -151,7 +151,7 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
     }
 
     /** The text with its final semicolon, which is optional at the prompt. */
-    public String terminated() {
+    public String withFinalSemicolon() {
         String code = JavaOutline.of(text).code();
         boolean isPlainStatement = !isDeclaration() && Language.of(text) == Language.JAVA && !code.endsWith("}");
         return (isVariable() || isImport() || isPlainStatement) && !code.endsWith(";")
@@ -161,19 +161,20 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
 
     /** The text with that code in place of one of its declarations. Comments and the other declarations stay. */
     public String replacing(Declaration old, String code) {
-        List<Declaration> together = declarations.stream()
+        List<Declaration> sameStatement = declarations.stream()
                 .filter(each -> each.start() == old.start())
                 .toList();
-        Declaration first = together.get(0);
-        if (first.end() < together.get(together.size() - 1).end()) {
+        Declaration first = sameStatement.get(0);
+        if (first.end() < sameStatement.get(sameStatement.size() - 1).end()) {
             ParsedInput separate = of(withOwnStatement(first));
             return separate.replacing(separate.declarations.get(declarations.indexOf(old)), code);
         }
         // If a closing brace is missing, the rest of the input is the comments of later declarations, so it is dropped.
         String rest = JavaOutline.of(text).isOpen() ? "" : text.substring(old.end());
-        String kept = code.endsWith(rest.strip()) ? "" : rest;
+        String keptText = code.endsWith(rest.strip()) ? "" : rest;
         boolean endsInComment = JavaOutline.of(code).code().length() < code.length();
-        String result = text.substring(0, old.start()) + code + (endsInComment && !kept.isEmpty() ? "\n" : "") + kept;
+        String result =
+                text.substring(0, old.start()) + code + (endsInComment && !keptText.isEmpty() ? "\n" : "") + keptText;
         return JavaSources.of(result)
                 .map(sources -> sources.withoutEmptyFiles(result))
                 .orElse(result)
@@ -206,9 +207,9 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
      * @param alsoVariables false to keep replaced variables, whose initializers may have needed effects, as in {@code var p = zk.create(…)}
      */
     public static List<String> withoutReplaced(List<String> inputs, boolean alsoVariables) {
-        List<String> kept = new ArrayList<>();
-        List<Declaration> later = new ArrayList<>();
-        Predicate<Declaration> isReplaced = each -> later.stream().anyMatch(each::replaces);
+        List<String> keptText = new ArrayList<>();
+        List<Declaration> laterDeclarations = new ArrayList<>();
+        Predicate<Declaration> isReplaced = each -> laterDeclarations.stream().anyMatch(each::replaces);
         for (int index = inputs.size() - 1; index >= 0; index--) {
             ParsedInput input = of(inputs.get(index));
             // Keep "int a = 1, b = a;" whole unless all its variables are replaced, because one variable may need
@@ -218,13 +219,13 @@ public record ParsedInput(String text, List<Declaration> declarations, Set<Strin
                     : input.declarations.stream().noneMatch(isReplaced);
             String rest = staysWhole ? inputs.get(index) : input.without(isReplaced);
             if (staysWhole || JavaOutline.of(rest).hasCode()) {
-                kept.add(0, rest);
+                keptText.add(0, rest);
             }
             input.declarations.stream()
                     .filter(each -> alsoVariables || each.kind() != Declaration.Kind.VARIABLE)
-                    .forEach(later::add);
+                    .forEach(laterDeclarations::add);
         }
-        return kept;
+        return keptText;
     }
 
     /** Whether the input is {@code static { … }} or {@code { … }}. Outside a class, {@code { … }} is also a statement. */

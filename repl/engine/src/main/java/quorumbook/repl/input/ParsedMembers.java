@@ -49,11 +49,11 @@ public final class ParsedMembers {
 
     /** Parses a source that may be a whole file, ignoring its package declaration and imports. Offsets do not change. */
     public static ParsedMembers withoutHeader(String source) {
-        return of(blankHeader(source));
+        return of(withBlankHeader(source));
     }
 
     /** The source with spaces in place of its package declaration and imports. */
-    public static String blankHeader(String source) {
+    public static String withBlankHeader(String source) {
         // Search the code without comments and literals. Unicode escapes would shift its offsets, so in that case
         // search the source.
         String code = JavaOutline.unescaped(source).equals(source)
@@ -68,7 +68,7 @@ public final class ParsedMembers {
     }
 
     /** The syntax trees that contain the offset, the innermost first. */
-    public List<Tree> around(int offset) {
+    public List<Tree> treesAt(int offset) {
         List<Tree> found = new ArrayList<>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
@@ -106,16 +106,16 @@ public final class ParsedMembers {
      * empty unless the text consists of imports and the body of a class.
      */
     static Map<Integer, Integer> linesOfMembers(String text) {
-        String body = blankHeader(text);
+        String body = withBlankHeader(text);
         ParsedMembers parsed = of(withVarAsAType(body));
         NavigableMap<Integer, Integer> ends = new TreeMap<>();
         int line = 0;
-        int counted = 0;
+        int countedUpTo = 0;
         for (Tree member : parsed.hasErrors() ? List.<Tree>of() : parsed.members()) {
-            int start = Math.max(counted, parsed.start(member));
-            int first = line + lineBreaks(body, counted, start);
-            counted = Math.max(start, parsed.end(member));
-            line = first + lineBreaks(body, start, counted);
+            int start = Math.max(countedUpTo, parsed.start(member));
+            int first = line + lineBreaks(body, countedUpTo, start);
+            countedUpTo = Math.max(start, parsed.end(member));
+            line = first + lineBreaks(body, start, countedUpTo);
             boolean sharesALine = !ends.isEmpty() && first < ends.lastEntry().getValue();
             ends.put(sharesALine ? ends.lastKey() : first, line + 1);
         }

@@ -47,7 +47,7 @@ public record Pipeline(
     public static Pipeline parse(String typed, UnaryOperator<String> expand) {
         boolean isZk = Language.of(typed) == Language.ZK;
         ShellCommand whole = isZk ? new ShellCommand(typed, Optional.empty()) : ShellCommand.of(typed);
-        Placeholders.refuse(whole.words());
+        Placeholders.requireNone(whole.words());
         List<Part> parts = new ArrayList<>();
         for (Part part : isZk ? ShellOperators.ofZk(whole.words()) : ShellOperators.ofShell(whole.words())) {
             parts.add(new Part(part.operator(), expand.apply(part.text())));
@@ -128,9 +128,9 @@ public record Pipeline(
         if (words.isEmpty()) {
             throw unsupported("A filter is missing after '|'");
         }
-        List<List<String>> more = new ArrayList<>(filters);
-        more.add(words);
-        return new Pipeline(command, input, inputFile, List.copyOf(more), outputFile);
+        List<List<String>> extendedFilters = new ArrayList<>(filters);
+        extendedFilters.add(words);
+        return new Pipeline(command, input, inputFile, List.copyOf(extendedFilters), outputFile);
     }
 
     private static String file(String after, List<String> words) {

@@ -19,7 +19,7 @@ public final class Placeholders {
     private Placeholders() {}
 
     /** @throws IllegalArgumentException if the command has a placeholder; the message is for the learner */
-    static void refuse(String command) {
+    static void requireNone(String command) {
         Matcher found = (Language.of(command) == Language.ZK ? IN_ZK : IN_SHELL).matcher(command);
         while (found.find()) {
             if (found.group(1) != null) {

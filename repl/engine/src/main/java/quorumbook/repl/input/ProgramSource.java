@@ -14,11 +14,11 @@ public final class ProgramSource {
     private final String text;
     private final InputReader reader;
     private final List<String> lines;
-    private final List<Placed> placed = new ArrayList<>();
+    private final List<LocatedInput> locatedInputs = new ArrayList<>();
     private final List<ParsedInput> declarations;
 
     /** An input in the lines from {@code start} to before {@code end}, counted from 0. */
-    public record Placed(ParsedInput input, int start, int end) {
+    public record LocatedInput(ParsedInput input, int start, int end) {
         /** @param line counted from 1 */
         public boolean hasLine(int line) {
             return start < line && line <= end;
@@ -35,17 +35,17 @@ public final class ProgramSource {
             int end = Math.min(
                     lines.size(),
                     each.line() + (int) each.text().stripTrailing().lines().count());
-            placed.add(new Placed(
+            locatedInputs.add(new LocatedInput(
                     input,
                     Math.max(0, end - (int) input.text().lines().count()),
                     commandEnds.getOrDefault(each.line(), end)));
         }
-        placed.sort(Comparator.comparingInt(Placed::start));
+        locatedInputs.sort(Comparator.comparingInt(LocatedInput::start));
         this.declarations = inputs().stream().filter(ParsedInput::isDeclaration).toList();
     }
 
-    public List<Placed> placed() {
-        return List.copyOf(placed);
+    public List<LocatedInput> locatedInputs() {
+        return List.copyOf(locatedInputs);
     }
 
     public String text() {
@@ -53,7 +53,7 @@ public final class ProgramSource {
     }
 
     public List<ParsedInput> inputs() {
-        return placed.stream().map(Placed::input).toList();
+        return locatedInputs.stream().map(LocatedInput::input).toList();
     }
 
     public List<ParsedInput> declarations() {
@@ -71,14 +71,14 @@ public final class ProgramSource {
 
     /** @param line counted from 1 */
     public Optional<ParsedInput> inputAt(int line) {
-        return placed.stream()
+        return locatedInputs.stream()
                 .filter(each -> each.hasLine(line))
-                .map(Placed::input)
+                .map(LocatedInput::input)
                 .findFirst();
     }
 
     /** Returns the program with that text in place of the input. The comments above the input are kept. */
-    public ProgramSource replace(Placed old, String replacement) {
+    public ProgramSource replace(LocatedInput old, String replacement) {
         List<String> result = new ArrayList<>(lines);
         result.subList(old.start, endOf(old)).clear();
         if (!replacement.isEmpty()) {
@@ -107,20 +107,20 @@ public final class ProgramSource {
     }
 
     /** Returns the program with these lines inserted directly below that input. */
-    public ProgramSource insertBelow(Placed upper, List<String> added) {
+    public ProgramSource insertBelow(LocatedInput upper, List<String> added) {
         List<String> result = new ArrayList<>(lines);
         result.addAll(upper.end, added);
         return of(result);
     }
 
     /** Moves an input, with the comments above it, before an earlier input. */
-    public ProgramSource moveAbove(Placed moved, Placed earlier) {
-        Placed withComments = new Placed(moved.input, startOfComments(moved), moved.end);
+    public ProgramSource moveAbove(LocatedInput moved, LocatedInput earlier) {
+        LocatedInput withComments = new LocatedInput(moved.input, startOfComments(moved), moved.end);
         return replace(withComments, "")
                 .insert(startOfComments(earlier), lines.subList(withComments.start, endOf(withComments)));
     }
 
-    public int startOfComments(Placed input) {
+    public int startOfComments(LocatedInput input) {
         return startOfComments(lines, input.start);
     }
 
@@ -129,7 +129,7 @@ public final class ProgramSource {
     }
 
     public ProgramSource without(Predicate<ParsedInput> removed) {
-        return placed.stream()
+        return locatedInputs.stream()
                 .filter(each -> removed.test(each.input))
                 .findFirst()
                 .map(first -> replace(first, "").without(removed))
@@ -137,9 +137,9 @@ public final class ProgramSource {
     }
 
     /** Applies a change to each input. An input that becomes empty leaves blank lines, so that line numbers stay. */
-    public ProgramSource map(Function<Placed, String> change) {
+    public ProgramSource map(Function<LocatedInput, String> change) {
         List<String> result = new ArrayList<>(lines);
-        for (Placed each : placed) {
+        for (LocatedInput each : locatedInputs) {
             String changed = change.apply(each);
             if (!changed.equals(each.input.text())) {
                 Iterator<String> next = changed.lines().iterator();
@@ -175,7 +175,7 @@ public final class ProgramSource {
      * The index after an input's last line. With a missing brace the input would cover later declarations, and with an extra brace it would
      * end too early, so in these cases the indentation determines the end.
      */
-    private int endOf(Placed each) {
+    private int endOf(LocatedInput each) {
         String margin = lines.get(each.start).replaceFirst("\\S.*", "");
         boolean isUnclosed =
                 each.input.isDeclaration() && JavaOutline.of(each.input.text()).isOpen();
@@ -189,10 +189,10 @@ public final class ProgramSource {
         if (isUnclosed) {
             return closes ? next + 1 : afterBody;
         }
-        boolean hasTail = closes
+        boolean endsAtExtraBrace = closes
                 && JavaOutline.of(String.join("\n", lines.subList(each.start, next + 1)))
                         .hasStrayBrace();
-        return hasTail ? next + 1 : each.end;
+        return endsAtExtraBrace ? next + 1 : each.end;
     }
 
     private ProgramSource of(List<String> changed) {

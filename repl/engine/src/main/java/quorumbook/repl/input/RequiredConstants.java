@@ -57,7 +57,7 @@ public final class RequiredConstants {
     }
 
     private static List<Expression> expressionsIn(String java) {
-        return ParsedSnippet.of(ParsedMembers.blankHeader(java))
+        return ParsedSnippet.of(ParsedMembers.withBlankHeader(java))
                 .map(parsed -> new ExpressionScanner(java, parsed).findAll())
                 .orElse(List.of());
     }

@@ -22,13 +22,13 @@ public final class ScriptClass {
     /** A limit is needed because untrusted text is parsed here without a timeout. */
     private static final int MAX_LINES = 3000;
 
-    private static final int MAX_LINES_WITHOUT_END = 20;
+    private static final int MAX_UNFINISHED_LINES = 20;
 
     private final List<String> imports = new ArrayList<>();
     private final List<String> members = new ArrayList<>();
     private final List<JavaFile> sources = new ArrayList<>();
-    private final Set<String> declared = new HashSet<>();
-    private final Set<String> used = new TreeSet<>();
+    private final Set<String> declaredNames = new HashSet<>();
+    private final Set<String> usedNames = new TreeSet<>();
 
     public ScriptClass(String script) {
         String text = script.lines().limit(MAX_LINES).collect(Collectors.joining("\n"));
@@ -43,7 +43,7 @@ public final class ScriptClass {
     /** Whether the Java is unfinished. A statement without its final semicolon is complete, as at the prompt. */
     private static boolean needsMore(String java) {
         return !JavaOutline.of(java).endsDeclaration()
-                && java.lines().count() < MAX_LINES_WITHOUT_END
+                && java.lines().count() < MAX_UNFINISHED_LINES
                 && !java.startsWith("import ")
                 && asInitializers(java).noneMatch(member -> inClass(member).isValid());
     }
@@ -80,7 +80,7 @@ public final class ScriptClass {
             new NameScanner().scan(parsed.types(), null);
         } catch (StackOverflowError nestedTooDeep) {
             // Ignore code that is nested this deeply. The compiler reports it later.
-            used.clear();
+            usedNames.clear();
         }
     }
 
@@ -88,10 +88,10 @@ public final class ScriptClass {
     private void addFile(JavaFile file) {
         if (file.isValid()) {
             sources.add(file);
-            declared.addAll(file.typeNames());
+            declaredNames.addAll(file.typeNames());
         } else {
             members.add(file.text().replace("\\u", "\\ u").replaceAll("(?m)^", "// "));
-            new JavaWords(file.text()).names().forEach(word -> declared.addAll(List.of(word, word + "()")));
+            new JavaWords(file.text()).names().forEach(word -> declaredNames.addAll(List.of(word, word + "()")));
         }
     }
 
@@ -100,39 +100,39 @@ public final class ScriptClass {
     }
 
     /** The simple names that the snippets use and declare nowhere, including imported ones. A method is written as {@code name()}. */
-    public List<String> undeclared() {
-        return used.stream().filter(name -> !declared.contains(name)).toList();
+    public List<String> undeclaredNames() {
+        return usedNames.stream().filter(name -> !declaredNames.contains(name)).toList();
     }
 
     public boolean declares(String name) {
-        return declared.contains(name);
+        return declaredNames.contains(name);
     }
 
     /** The text of the class, without imports, and of each source file that the script contains. */
     public List<String> files() {
-        Stream<String> own = members.isEmpty()
+        Stream<String> wrapperClass = members.isEmpty()
                 ? Stream.empty()
                 : Stream.of("class Program {\n" + String.join("\n\n", members) + "\n}\n");
-        return Stream.concat(own, sources.stream().map(JavaFile::text)).toList();
+        return Stream.concat(wrapperClass, sources.stream().map(JavaFile::text)).toList();
     }
 
     private final class NameScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
         @Override
         public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
             if (tree instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree name) {
-                used.add(name.getName() + "()");
+                usedNames.add(name.getName() + "()");
                 return scan(call.getArguments(), null);
             }
             if (tree instanceof IdentifierTree name) {
-                used.add(name.getName().toString());
+                usedNames.add(name.getName().toString());
             } else if (tree instanceof MethodTree method) {
-                declared.add(method.getName() + "()");
+                declaredNames.add(method.getName() + "()");
             } else if (tree instanceof VariableTree variable) {
-                declared.add(variable.getName().toString());
+                declaredNames.add(variable.getName().toString());
             } else if (tree instanceof ClassTree type) {
-                declared.add(type.getSimpleName().toString());
+                declaredNames.add(type.getSimpleName().toString());
             } else if (tree instanceof TypeParameterTree type) {
-                declared.add(type.getName().toString());
+                declaredNames.add(type.getName().toString());
             }
             return super.scan(tree, null);
         }

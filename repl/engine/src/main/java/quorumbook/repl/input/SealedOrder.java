@@ -19,7 +19,7 @@ public final class SealedOrder {
         List<String> ordered = new ArrayList<>();
         for (String input : inputs) {
             Matcher parent = PARENT.matcher(input.contains("permits") ? code(input) : "");
-            ordered.add(parent.lookingAt() ? placeOf(parent.group(1), ordered) : ordered.size(), input);
+            ordered.add(parent.lookingAt() ? insertionIndex(parent.group(1), ordered) : ordered.size(), input);
         }
         return ordered;
     }
@@ -27,7 +27,7 @@ public final class SealedOrder {
     /**
      * The index at which to insert the parent. A redeclared parent is not moved, because the inputs before it use the first declaration.
      */
-    private static int placeOf(String parent, List<String> earlier) {
+    private static int insertionIndex(String parent, List<String> earlier) {
         String name = Pattern.quote(parent) + "\\b";
         Pattern declaration = Pattern.compile("\\b(?:class|interface)\\s+" + name);
         Pattern subclass = Pattern.compile("[^{;]*\\b(?:extends|implements)\\b[^{;]*\\b" + name);

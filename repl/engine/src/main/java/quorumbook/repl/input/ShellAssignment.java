@@ -25,7 +25,7 @@ public record ShellAssignment(String name, String value) {
     }
 
     /** Whether the name is in upper case, as is usual in a shell. With any other name, the line is more likely a mistake in Java. */
-    public boolean hasCapitalName() {
+    public boolean hasUpperCaseName() {
         return name.equals(name.toUpperCase(Locale.ROOT));
     }
 
@@ -33,8 +33,8 @@ public record ShellAssignment(String name, String value) {
     public boolean isJava(Map<String, String> types) {
         boolean isJavaValue =
                 value.matches("null|\".*|[A-Z]\\w*\\..*|\\$\\d+") || types.containsKey(value.replaceFirst("\\..*", ""));
-        boolean setsTextAgain = hasCapitalName() && "String".equals(types.get(name)) && !isJavaValue;
-        return types.containsKey(name) && !setsTextAgain;
+        boolean reassignsShellVariable = hasUpperCaseName() && "String".equals(types.get(name)) && !isJavaValue;
+        return types.containsKey(name) && !reassignsShellVariable;
     }
 
     /** @param expand replaces the variables in the value */

@@ -34,11 +34,11 @@ public record ShellCommand(String words, Optional<List<String>> input) {
                 .takeWhile(line -> !line.equals(end.get()))
                 .toList();
         int operatorOffset = command.lastIndexOf(HERE_DOCUMENT_OPERATOR);
-        String afterMark = DELIMITER_AND_REST
+        String afterDelimiter = DELIMITER_AND_REST
                 .matcher(command.substring(operatorOffset + HERE_DOCUMENT_OPERATOR.length())
                         .strip())
                 .replaceFirst("$3");
-        return new ShellCommand(command.substring(0, operatorOffset) + afterMark, Optional.of(input));
+        return new ShellCommand(command.substring(0, operatorOffset) + afterDelimiter, Optional.of(input));
     }
 
     /** Whether the command is {@code cat > FILE} with a here-document. */

@@ -167,10 +167,10 @@ public final class ShellLines {
                     line -> explain(Message.of("{0}Type zk srvr for a four-letter word.", NO_SHELL))),
             rule(
                     JAVA_CLASS + "(?:LogFormatter|TxnLogToolkit)\\b.*",
-                    line -> successor("zkTxnLogToolkit.sh zk1/version-2/log.1")),
+                    line -> explainReplacementTool("zkTxnLogToolkit.sh zk1/version-2/log.1")),
             rule(
                     JAVA_CLASS + "SnapshotFormatter\\b.*",
-                    line -> successor("zkSnapShotToolkit.sh zk1/version-2/snapshot.0")),
+                    line -> explainReplacementTool("zkSnapShotToolkit.sh zk1/version-2/snapshot.0")),
             rule(JAVA_CLASS + "ZooKeeperMain\\b.*", line -> explainZk()),
             rule(JAVA_CLASS + "(?:QuorumPeerMain|ZooKeeperServerMain)\\b.*", line -> service("start", "zk1")),
             rule(
@@ -238,14 +238,14 @@ public final class ShellLines {
                 .orElseThrow();
     }
 
-    private static Translation withHereDocument(Translation firstLine, String below) {
+    private static Translation withHereDocument(Translation firstLine, String followingLines) {
         return new Translation(
                 firstLine.message(),
-                firstLine.equivalent().map(line -> Language.of(line) == Language.KAFKA ? line + below : line));
+                firstLine.equivalent().map(line -> Language.of(line) == Language.KAFKA ? line + followingLines : line));
     }
 
     /** Translates a line such as {@code whoami}. The caller must treat the line as Java instead if its first word names a variable. */
-    public static Optional<Translation> unlessVariable(String input) {
+    public static Optional<Translation> translateAmbiguous(String input) {
         String text = input.strip();
         if (text.equals("jobs")) {
             return Optional.of(run("/jobs"));
@@ -259,7 +259,7 @@ public final class ShellLines {
     /** Translates a shell assignment to a Java declaration. */
     public static Translation of(ShellAssignment assignment, UnaryOperator<String> expand) {
         String declaration = assignment.asDeclaration(expand);
-        return assignment.hasCapitalName()
+        return assignment.hasUpperCaseName()
                 ? run(declaration)
                 : explain(Message.of(
                         "There is no variable {0}. To declare it, type {1}", assignment.name(), declaration));
@@ -306,7 +306,7 @@ public final class ShellLines {
         return run("zk " + (line.group(1) == null ? "" : "-server " + line.group(1) + " ") + line.group(2));
     }
 
-    private static Translation successor(String command) {
+    private static Translation explainReplacementTool(String command) {
         return explain(Message.of("Here that tool is {0}", command));
     }
 

@@ -73,8 +73,9 @@ final class ShellOperators {
         if (first == '\\' && !asZkCli) {
             return at + 2;
         }
-        boolean quotes = (first == '"' || first == '\'') && (!asZkCli || Character.isWhitespace(line.charAt(at - 1)));
-        if (!quotes) {
+        boolean opensQuotation =
+                (first == '"' || first == '\'') && (!asZkCli || Character.isWhitespace(line.charAt(at - 1)));
+        if (!opensQuotation) {
             return at + 1;
         }
         int end = at + 1;

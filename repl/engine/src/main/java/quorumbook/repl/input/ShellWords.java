@@ -23,17 +23,17 @@ public final class ShellWords {
     }
 
     public static List<String> of(String line) {
-        return new ShellWords(line).all();
+        return new ShellWords(line).readWords();
     }
 
-    private List<String> all() {
+    private List<String> readWords() {
         for (at = 0; at < line.length(); at++) {
             char c = line.charAt(at);
             if (c == '\\' && escapesNext()) {
                 at++;
-                escaped(line.charAt(at));
+                readEscaped(line.charAt(at));
             } else if (quote == NONE) {
-                unquoted(c);
+                readUnquoted(c);
             } else if (c == quote) {
                 quote = NONE;
             } else {
@@ -54,7 +54,7 @@ public final class ShellWords {
         return quote == NONE || "\"\\\n".indexOf(line.charAt(at + 1)) >= 0;
     }
 
-    private void escaped(char c) {
+    private void readEscaped(char c) {
         // A backslash before a line break only continues the line, so both are dropped.
         if (c != '\n') {
             word.append(c);
@@ -62,7 +62,7 @@ public final class ShellWords {
         }
     }
 
-    private void unquoted(char c) {
+    private void readUnquoted(char c) {
         if (c == '"' || c == '\'') {
             quote = c;
             inWord = true;

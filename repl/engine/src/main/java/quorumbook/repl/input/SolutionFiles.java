@@ -20,28 +20,29 @@ import quorumbook.repl.file.SavedText;
 /** Turns a learner's source file, and the files of the classes that it uses, into the text of one submission. */
 public final class SolutionFiles {
     /** The prefix of a Java comment that holds a workbook command, such as a prediction. */
-    public static final String COMMAND = "//>";
+    public static final String COMMAND_PREFIX = "//>";
 
     private static final int MAX_FILES = 50;
     private static final int MAX_NAME_LENGTH = 200;
-    private static final Pattern COMMAND_LINE = Pattern.compile("(?m)^\\h*+" + COMMAND + "(.*)");
+    private static final Pattern COMMAND_LINE = Pattern.compile("(?m)^\\h*+" + COMMAND_PREFIX + "(.*)");
     private static final Pattern DOTTED_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]++");
 
-    private final Neighbours neighbours;
-    private final List<String> root;
+    private final NearbyFileReader nearbyFiles;
+    private final List<String> pathToSourceRoot;
     private final List<JavaFile> files = new ArrayList<>();
-    private final Set<String> tried = new HashSet<>(Set.of(JavaFile.WORKBOOK));
+    private final Set<String> searchedClasses = new HashSet<>(Set.of(JavaFile.WORKBOOK_CLASS));
 
     /** Reads the files near the solution's file, on a disk or in an archive. */
     @FunctionalInterface
-    public interface Neighbours {
+    public interface NearbyFileReader {
         /** @param path the path's elements, relative to the solution's folder; it may begin with {@code ..} */
         Optional<String> read(List<String> path);
     }
 
-    private SolutionFiles(JavaFile first, Neighbours neighbours) {
-        this.neighbours = neighbours;
-        this.root = Collections.nCopies(nameParts(first.packageName()).size(), "..");
+    private SolutionFiles(JavaFile first, NearbyFileReader nearbyFiles) {
+        this.nearbyFiles = nearbyFiles;
+        this.pathToSourceRoot =
+                Collections.nCopies(nameParts(first.packageName()).size(), "..");
         add(first);
     }
 
@@ -66,10 +67,10 @@ public final class SolutionFiles {
     }
 
     /** Returns the submission's text for a file with this name and content. A script is returned unchanged. */
-    public static String submission(String name, String text, Neighbours neighbours) {
+    public static String submission(String name, String text, NearbyFileReader nearbyFiles) {
         boolean isJava = name.toLowerCase(Locale.ROOT).endsWith(JavaFile.SUFFIX);
         if (isJava && CompactSource.isCompact(text)) {
-            List<JavaFile> files = new SolutionFiles(CompactSource.withClass(name, text), neighbours).collect();
+            List<JavaFile> files = new SolutionFiles(CompactSource.withClass(name, text), nearbyFiles).collect();
             return CompactSource.submission(text, files) + commands(text);
         }
         JavaFile first = isJava ? new JavaFile(name, text) : JavaFile.unnamed(text);
@@ -80,11 +81,11 @@ public final class SolutionFiles {
                 || text.lines().anyMatch(JavaSources::beginsFile)) {
             return text;
         }
-        return JavaSources.write(new SolutionFiles(first, neighbours).collect()) + commands(text);
+        return JavaSources.write(new SolutionFiles(first, nearbyFiles).collect()) + commands(text);
     }
 
     static String commands(String text) {
-        if (!text.contains(COMMAND)) {
+        if (!text.contains(COMMAND_PREFIX)) {
             return "";
         }
         FileStructure file = FileStructure.parse(text);
@@ -94,7 +95,7 @@ public final class SolutionFiles {
                 .filter(line -> file.strings().stream()
                         .noneMatch(block -> file.start(block) < line.start()
                                 && line.start() < file.end(block)
-                                && String.valueOf(block.getValue()).contains(COMMAND)))
+                                && String.valueOf(block.getValue()).contains(COMMAND_PREFIX)))
                 .map(line -> line.group(1).strip() + "\n")
                 .collect(Collectors.joining());
     }
@@ -108,20 +109,24 @@ public final class SolutionFiles {
 
     private void add(JavaFile file) {
         files.add(file);
-        tried.addAll(file.qualifiedTypeNames());
+        searchedClasses.addAll(file.qualifiedTypeNames());
     }
 
     /** Adds the class's file from the package's folder, or else from the solution's folder, since upload sites drop folders. */
     private void find(String className) {
         List<String> parts = nameParts(className);
-        if (parts.isEmpty() || files.size() >= MAX_FILES || !tried.add(className)) {
+        if (parts.isEmpty() || files.size() >= MAX_FILES || !searchedClasses.add(className)) {
             return;
         }
         List<String> folders = parts.subList(0, parts.size() - 1);
         String type = parts.get(parts.size() - 1);
         List<String> name = List.of(type + JavaFile.SUFFIX);
-        Stream.of(Stream.of(root, folders, name).flatMap(List::stream).toList(), name)
-                .flatMap(path -> neighbours.read(path).stream())
+        Stream.of(
+                        Stream.of(pathToSourceRoot, folders, name)
+                                .flatMap(List::stream)
+                                .toList(),
+                        name)
+                .flatMap(path -> nearbyFiles.read(path).stream())
                 .map(text -> new JavaFile(name.get(0), text))
                 .filter(file -> nameParts(file.packageName()).equals(folders)
                         && file.typeNames().contains(type))

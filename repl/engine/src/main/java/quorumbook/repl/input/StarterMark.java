@@ -17,9 +17,9 @@ public final class StarterMark {
         return source.contains(MARK) && source.contains(checksum(source));
     }
 
-    private static String checksum(String written) {
-        String source = JavaOutline.unescaped(written);
-        String outline = JavaOutline.of(written).code();
+    private static String checksum(String rawSource) {
+        String source = JavaOutline.unescaped(rawSource);
+        String outline = JavaOutline.of(rawSource).code();
         boolean hasTextBlock = source.contains("\"\"\"");
         StringBuilder code = new StringBuilder();
         for (int at = 0; at < outline.length(); at++) {

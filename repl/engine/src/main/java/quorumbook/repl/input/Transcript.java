@@ -30,12 +30,12 @@ final class Transcript {
     private static final String DECLARATION =
             "(?!new\\b)[A-Za-z][\\w.]*+(?:<[\\w.,<>?\\[\\] ]*>)?(?:\\[])?\\s+(?!instanceof\\b)\\w++\\s*(?:=(?!=)|[(;])";
     private static final String ASSIGNMENT = "[A-Za-z_][\\w.\\[\\]]*+\\s*[-+*/]?=(?!=)";
-    private static final String CALL_WITHOUT_NUMBER =
+    private static final String NON_NUMERIC_CALL =
             "(?:zk|admin|producer|consumer|ZKUtil|System\\.out)\\.(?!get|hash)\\w++\\((?!.*\\)\\s*\\.)";
 
     /** Java that cannot be the right operand of a comparison. If it follows {@code a>}, then {@code a>} must be a prompt. */
     private static final Pattern NO_OPERAND =
-            Pattern.compile(String.join("|", KEYWORD, DECLARATION, ASSIGNMENT, CALL_WITHOUT_NUMBER));
+            Pattern.compile(String.join("|", KEYWORD, DECLARATION, ASSIGNMENT, NON_NUMERIC_CALL));
 
     /** Java that may have an effect, and comments. */
     private static final Pattern STATEMENT = Pattern.compile(String.join(
@@ -60,7 +60,7 @@ final class Transcript {
     }
 
     /** The length of the prompt {@code ...>} at the start of the line; 0 if it has none. */
-    static int continuationPrompt(String line) {
+    static int continuationPromptLength(String line) {
         Matcher prompt = CONTINUATION_PROMPT.matcher(line);
         return prompt.lookingAt() ? prompt.end() : 0;
     }

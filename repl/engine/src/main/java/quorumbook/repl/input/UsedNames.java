@@ -34,7 +34,7 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     /** The names that refer to the enclosing instance, except inside a class that the text declares. */
     static final Set<String> INSTANCE_NAMES = Set.of("this", "super", "getClass(", "wait(", "notify(", "notifyAll(");
 
-    private final Set<String> used = new HashSet<>();
+    private final Set<String> usedNames = new HashSet<>();
 
     private UsedNames() {}
 
@@ -43,13 +43,13 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
      * a syntax error, every word counts as used.
      */
     static Set<String> in(String java) {
-        String code = java.startsWith("import ") ? ParsedMembers.blankHeader(java) : java;
+        String code = java.startsWith("import ") ? ParsedMembers.withBlankHeader(java) : java;
         Optional<ParsedSnippet> parsed = ParsedSnippet.of(code);
         if (parsed.isPresent()) {
             UsedNames names = new UsedNames();
             names.scan(parsed.get().types(), new HashSet<>());
-            names.used.remove(ParsedMembers.VAR);
-            return names.used;
+            names.usedNames.remove(ParsedMembers.VAR);
+            return names.usedNames;
         }
         return new JavaWords(java)
                 .names()
@@ -58,53 +58,57 @@ final class UsedNames extends TreeScanner<@Nullable Void, Set<String>> {
     }
 
     @Override
-    public @Nullable Void scan(@Nullable Tree tree, Set<String> local) {
+    public @Nullable Void scan(@Nullable Tree tree, Set<String> localNames) {
         if (tree instanceof MethodInvocationTree call) {
             Optional<Name> method = call.getMethodSelect() instanceof IdentifierTree plain
                     ? Optional.of(plain.getName())
-                    : memberOfThis(call.getMethodSelect(), local);
+                    : memberOfThis(call.getMethodSelect(), localNames);
             if (method.isPresent()) {
-                if (!local.contains(method.get() + "(")) {
-                    used.add(method.get() + "(");
-                    used.add(method.get() + "(" + call.getArguments().size());
+                if (!localNames.contains(method.get() + "(")) {
+                    usedNames.add(method.get() + "(");
+                    usedNames.add(method.get() + "(" + call.getArguments().size());
                 }
-                return scan(call.getArguments(), local);
+                return scan(call.getArguments(), localNames);
             }
         }
         if (tree instanceof IdentifierTree name
-                && !local.contains(name.getName().toString())) {
-            used.add(name.getName().toString());
+                && !localNames.contains(name.getName().toString())) {
+            usedNames.add(name.getName().toString());
         } else if (tree instanceof VariableTree variable) {
-            local.add(variable.getName().toString());
+            localNames.add(variable.getName().toString());
         } else if (tree != null) {
-            memberOfThis(tree, local)
-                    .ifPresent(member -> used.add(member + (tree instanceof MemberReferenceTree ? "(" : "")));
+            memberOfThis(tree, localNames)
+                    .ifPresent(member -> usedNames.add(member + (tree instanceof MemberReferenceTree ? "(" : "")));
         }
         if (tree instanceof ClassTree type) {
-            return super.scan(tree, withMembers(local, type));
+            return super.scan(tree, withMembers(localNames, type));
         }
-        return super.scan(tree, tree != null && SCOPES.contains(tree.getKind()) ? new HashSet<>(local) : local);
+        return super.scan(
+                tree, tree != null && SCOPES.contains(tree.getKind()) ? new HashSet<>(localNames) : localNames);
     }
 
     /** The name in {@code this.count} or {@code this::process}, unless {@code this} is an instance of a class within the text. */
-    private Optional<Name> memberOfThis(Tree tree, Set<String> local) {
+    private Optional<Name> memberOfThis(Tree tree, Set<String> localNames) {
         Optional<Name> member = Optional.empty();
-        if (tree instanceof MemberSelectTree select && isThis(select.getExpression(), local)) {
+        if (tree instanceof MemberSelectTree select && isThis(select.getExpression(), localNames)) {
             member = Optional.of(select.getIdentifier());
-        } else if (tree instanceof MemberReferenceTree reference && isThis(reference.getQualifierExpression(), local)) {
+        } else if (tree instanceof MemberReferenceTree reference
+                && isThis(reference.getQualifierExpression(), localNames)) {
             member = Optional.of(reference.getName());
         }
-        member.ifPresent(any -> used.add("this"));
+        member.ifPresent(any -> usedNames.add("this"));
         return member;
     }
 
-    private static boolean isThis(Tree tree, Set<String> local) {
-        return tree instanceof IdentifierTree name && name.getName().contentEquals("this") && !local.contains("this");
+    private static boolean isThis(Tree tree, Set<String> localNames) {
+        return tree instanceof IdentifierTree name
+                && name.getName().contentEquals("this")
+                && !localNames.contains("this");
     }
 
     /** Adds the class's members to the local names, because they hide outer names throughout the class. */
-    private static Set<String> withMembers(Set<String> local, ClassTree type) {
-        Set<String> names = new HashSet<>(local);
+    private static Set<String> withMembers(Set<String> localNames, ClassTree type) {
+        Set<String> names = new HashSet<>(localNames);
         if (!type.getSimpleName().contentEquals(ParsedSnippet.WRAPPER)) {
             names.addAll(INSTANCE_NAMES);
             for (Tree member : type.getMembers()) {

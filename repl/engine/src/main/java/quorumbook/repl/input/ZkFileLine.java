@@ -34,7 +34,7 @@ public record ZkFileLine(Tool tool, List<String> arguments) {
             throw Pipeline.unsupported("The tool must come first");
         }
         Tool tool = line.group("log") != null ? Tool.LOG : line.group("snapshot") != null ? Tool.SNAPSHOT : Tool.LIST;
-        String implied = line.group().matches("(?s)ll\\s.*") ? "-l" : "";
-        return new ZkFileLine(tool, ShellWords.of(implied + line.group("arguments")));
+        String impliedOption = line.group().matches("(?s)ll\\s.*") ? "-l" : "";
+        return new ZkFileLine(tool, ShellWords.of(impliedOption + line.group("arguments")));
     }
 }

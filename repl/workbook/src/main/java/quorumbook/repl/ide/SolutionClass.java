@@ -140,7 +140,7 @@ record SolutionClass(Lab lab, String title, Lesson lesson, String starter) {
                 .dropWhile(String::isBlank)
                 .map(line -> line.startsWith(" ") || Language.of(line) == Language.JAVA
                         ? line
-                        : SolutionFiles.COMMAND + " " + line)
+                        : SolutionFiles.COMMAND_PREFIX + " " + line)
                 .map(line -> ("    " + line).stripTrailing())
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();

@@ -97,7 +97,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
      */
     private static String withAnswerLine(Block.Predict question) {
         return question.question().strip().replaceFirst("\n\n.*[:\\uFF1A]$", "") + "\n\n"
-                + code(SolutionFiles.COMMAND + " /predict " + question.id() + " …");
+                + code(SolutionFiles.COMMAND_PREFIX + " /predict " + question.id() + " …");
     }
 
     private static String adapted(String part) {

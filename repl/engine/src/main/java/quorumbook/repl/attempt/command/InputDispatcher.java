@@ -325,7 +325,7 @@ public final class InputDispatcher implements InputRunner {
                         session, ShellLines.of(assignment.get(), text -> Variables.expand(session, text)));
             }
         }
-        Optional<ShellLines.Translation> translation = ShellLines.unlessVariable(input);
+        Optional<ShellLines.Translation> translation = ShellLines.translateAmbiguous(input);
         return translation.isPresent()
                         && !Variables.typesByName(session).containsKey(new CommandArguments(input).first())
                 ? runShellEquivalent(session, translation.get())

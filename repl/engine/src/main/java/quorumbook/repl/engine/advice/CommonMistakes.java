@@ -288,8 +288,8 @@ record CommonMistakes(CompileProblem problem, String source) {
         ParsedMembers members = ParsedMembers.withoutHeader(source + "\n;");
         // If the source does not parse as class members, it has statements, which parse only inside a block.
         return members.hasErrors()
-                ? ParsedMembers.of("{" + source + "\n;}").around(problem.from() + 1)
-                : members.around(problem.from());
+                ? ParsedMembers.of("{" + source + "\n;}").treesAt(problem.from() + 1)
+                : members.treesAt(problem.from());
     }
 
     private String sourceAtError() {

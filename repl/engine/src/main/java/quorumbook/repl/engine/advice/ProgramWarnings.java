@@ -66,7 +66,7 @@ public final class ProgramWarnings {
         this.text = text;
         this.requiredMethods = requiredMethods;
         new ProgramSource(text, InputReader.WITHOUT_JSHELL)
-                .placed().stream()
+                .locatedInputs().stream()
                         .filter(each ->
                                 each.input().isDeclaration() || each.input().isInitializerBlock())
                         .forEach(this::add);
@@ -126,8 +126,8 @@ public final class ProgramWarnings {
         }
     }
 
-    private void add(ProgramSource.Placed placed) {
-        String source = ParsedMembers.blankHeader(placed.input().text());
+    private void add(ProgramSource.LocatedInput placed) {
+        String source = ParsedMembers.withBlankHeader(placed.input().text());
         ParsedMembers parsed = ParsedMembers.ofSnippets(source);
         ToIntFunction<Tree> lineOf = tree -> placed.start()
                 + CompileProblem.at(source, parsed.start(tree), 0, "", false).line()

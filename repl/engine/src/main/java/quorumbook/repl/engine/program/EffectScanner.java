@@ -118,7 +118,7 @@ final class EffectScanner extends TreeScanner<@Nullable Void, TreePath> {
 
     private void notePredefined(TreePath changed) {
         if (trees.getElement(changed) instanceof VariableElement variable
-                && owner(variable).toString().equals(JavaFile.WORKBOOK)) {
+                && owner(variable).toString().equals(JavaFile.WORKBOOK_CLASS)) {
             effects.changedPredefined.add(variable.getSimpleName().toString());
         }
     }

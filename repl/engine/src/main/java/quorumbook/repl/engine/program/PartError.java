@@ -86,12 +86,12 @@ record PartError(Part part, CompileProblem problem, boolean isInLearnersText) {
 
     boolean isEarlyReferenceInALambda() {
         return List.of("illegal.self.ref", "illegal.forward.ref").contains(problem.code())
-                && part.parsed().around(problem.from()).stream().anyMatch(LambdaExpressionTree.class::isInstance);
+                && part.parsed().treesAt(problem.from()).stream().anyMatch(LambdaExpressionTree.class::isInstance);
     }
 
     /** Whether this error is about a rule that applies to a class but not to JShell's snippets. */
     boolean breaksOnlyARuleOfClasses() {
-        List<Tree> enclosingTrees = part.parsed().around(problem.from());
+        List<Tree> enclosingTrees = part.parsed().treesAt(problem.from());
         boolean isInABody = isInLearnersText
                 && enclosingTrees.stream()
                         .anyMatch(each -> each instanceof BlockTree || each instanceof LambdaExpressionTree);

@@ -64,7 +64,7 @@ public final class ProgramJavac {
                 .filter(each -> ownImports.stream().noneMatch(own -> importsSameName(own, each)))
                 .forEach(imports::add);
         Predefined.namesFor(parts.draft().cluster())
-                .forEach(name -> imports.add("import static %s.%s;".formatted(JavaFile.WORKBOOK, name)));
+                .forEach(name -> imports.add("import static %s.%s;".formatted(JavaFile.WORKBOOK_CLASS, name)));
     }
 
     private static boolean importsSameName(Part own, String otherImport) {

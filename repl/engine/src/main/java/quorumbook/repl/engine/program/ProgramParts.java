@@ -58,12 +58,12 @@ public final class ProgramParts {
         SubmittedProgram sections = SubmittedProgram.of(draft.text());
         reader.split(sections.helpers()).forEach(each -> add(ParsedInput.of(each), OptionalInt.empty()));
         ProgramSource program = new ProgramSource(sections.program(), reader);
-        this.firstStatementLine = program.placed().stream()
+        this.firstStatementLine = program.locatedInputs().stream()
                 .skip(program.aboveStatements().size())
-                .mapToInt(ProgramSource.Placed::start)
+                .mapToInt(ProgramSource.LocatedInput::start)
                 .findFirst()
                 .orElse(Integer.MAX_VALUE);
-        program.placed().forEach(each -> add(each.input(), OptionalInt.of(each.start())));
+        program.locatedInputs().forEach(each -> add(each.input(), OptionalInt.of(each.start())));
         textsOutsideClass.add(sections.typed());
         addHiddenOverloads();
     }

@@ -255,7 +255,8 @@ public final class PromptFacade {
         /** Redirects {@code zk} and {@code admin} to the prompt's variables, as both the program and a typed line may assign them. */
         @Override
         public void visitFieldInsn(int opcode, String owner, String field, String type) {
-            String promptVariableOwner = owner.equals(internalName(JavaFile.WORKBOOK)) ? clients.get(field) : null;
+            String promptVariableOwner =
+                    owner.equals(internalName(JavaFile.WORKBOOK_CLASS)) ? clients.get(field) : null;
             super.visitFieldInsn(
                     opcode, promptVariableOwner == null ? owner : internalName(promptVariableOwner), field, type);
         }

@@ -78,7 +78,7 @@ final class ResolvedCode {
         HOLDS_OBJECT;
 
         private static final Set<String> OWNERS = Set.of(
-                JavaFile.WORKBOOK,
+                JavaFile.WORKBOOK_CLASS,
                 "java.lang.System",
                 "java.lang.Thread",
                 "java.lang.Thread.Builder",

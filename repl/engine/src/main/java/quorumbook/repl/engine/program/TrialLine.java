@@ -60,7 +60,7 @@ public record TrialLine(
     /** Every note that a grader could have stored for this submission, in translatable form. The submission is only parsed. */
     public static Stream<String> possibleNotes(String submission) {
         return new ProgramSource(submission, InputReader.WITHOUT_JSHELL)
-                .placed().stream()
+                .locatedInputs().stream()
                         .filter(each -> each.input().isVariable())
                         .map(each -> note(
                                 each.start() + 1,

@@ -57,7 +57,7 @@ final class DryShell implements AutoCloseable {
 
     static boolean isJava(String input) {
         return Language.of(input) == Language.JAVA
-                && ShellLines.unlessVariable(input).isEmpty();
+                && ShellLines.translateAmbiguous(input).isEmpty();
     }
 
     boolean isUnused() {

@@ -146,7 +146,7 @@ final class Overloads {
     Optional<String> overloadAwaitedBy(DeclarationSnippet caller, Diag error) {
         ParsedMembers parsed = ParsedMembers.ofSnippets(caller.source());
         int offset = (int) error.getStartPosition();
-        for (Tree each : parsed.around(offset)) {
+        for (Tree each : parsed.treesAt(offset)) {
             if (each instanceof MethodInvocationTree call && call.getMethodSelect() instanceof IdentifierTree called) {
                 String name = called.getName().toString();
                 boolean mayBeLinked = name.equals(caller.name()) || mentions.containsKey(name);

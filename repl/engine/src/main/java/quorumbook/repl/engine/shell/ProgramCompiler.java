@@ -208,7 +208,7 @@ public final class ProgramCompiler {
                             .toList());
                     int start = edited.map(input -> program.startOfLine(input.line()))
                             .orElse(lineStart);
-                    String typed = ParsedMembers.blankHeader(before.substring(start));
+                    String typed = ParsedMembers.withBlankHeader(before.substring(start));
                     String others = edited.map(program::without).orElse(text);
                     boolean isMember = edited.map(input -> ParsedInput.of(input.text()))
                             .filter(input -> input.isDeclaration() || input.isInitializerBlock())

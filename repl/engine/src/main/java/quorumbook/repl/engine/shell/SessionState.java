@@ -109,7 +109,7 @@ public final class SessionState {
         List<String> named = new ArrayList<>(dropVariables(lost));
         for (ParsedInput helper : code.program().removeReplacedClasses()) {
             if (!helper.isVariable() || Initializers.isSafeToRepeat(helper.text(), code.methodsThatUseCluster())) {
-                evaluate.accept(helper.terminated());
+                evaluate.accept(helper.withFinalSemicolon());
             } else {
                 named.addAll(helper.names());
             }

@@ -33,7 +33,7 @@ public record SourceCompiler(LibraryFiles libraries, List<String> options) {
     /** Compiles the files with the predefined imports and names. */
     Outcome compile(List<JavaFile> files) {
         List<String> imports = new ArrayList<>(Predefined.allImports());
-        imports.add("import static " + JavaFile.WORKBOOK + ".*;");
+        imports.add("import static " + JavaFile.WORKBOOK_CLASS + ".*;");
         List<Unit> units = files.stream().map(file -> new Unit(file, imports)).toList();
         while (true) {
             Outcome outcome = run(units);

@@ -61,7 +61,7 @@ record SourceSet(String input, JavaSources sources) {
             SourceSet set = oldestFirst.get(index);
             for (JavaFile file : set.sources().files()) {
                 if (declared.isEmpty() || !declared.containsAll(file.qualifiedTypeNames())) {
-                    files.add(file.without(declared));
+                    files.add(file.withoutTypes(declared));
                 }
             }
             declared.addAll(set.qualifiedNames());

@@ -119,14 +119,15 @@ final class CheckCalls {
     /** Formats the call without the code that the check has put around it. */
     static String text(Event.CallStarted call) {
         String block = "{ Object result = () -> " + call.java() + "\n;}";
-        // Match only an unqualified call, so that a method named get or read is not confused with Optional.get or a stream's read.
+        // Match only an unqualified call, so that a method named get or read is not confused with Optional.get or a
+        // stream's read.
         int offset = Pattern.compile("(?<![\\w.])" + Pattern.quote(call.method() + "("))
                 .matcher(block)
                 .results()
                 .mapToInt(MatchResult::start)
                 .max()
                 .orElse(0);
-        String arguments = ParsedMembers.of(block).around(offset).stream()
+        String arguments = ParsedMembers.of(block).treesAt(offset).stream()
                 .filter(MethodInvocationTree.class::isInstance)
                 .map(tree -> ((MethodInvocationTree) tree).getArguments())
                 .findFirst()

@@ -49,7 +49,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
         List<String> imports = Stream.of(script.imports(), Predefined.allImports(), List.of("import java.lang.*;"))
                 .flatMap(List::stream)
                 .toList();
-        return script.undeclared().stream()
+        return script.undeclaredNames().stream()
                 .filter(name -> !NO_HELPERS.contains(word(name)) && !Predefined.NAMES.contains(word(name)))
                 .filter(name -> imports.stream().noneMatch(each -> isImported(word(name), each)))
                 .toList();

@@ -65,7 +65,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
                 return Reply.run(text);
             }
             List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished)
-                    .split(CompactSource.runnable(text));
+                    .split(CompactSource.toSourceFiles(text));
             return MainMethod.withCall(inputs, ShellWords.of(split.group(2)))
                     .map(all -> Reply.run(InputReader.write(all)))
                     .orElseGet(() -> Reply.refused(Message.of(
@@ -82,7 +82,7 @@ final class OpenCommand implements CommandHandler<Workbook> {
     private static Reply startJob(AttemptSession session, String command, Path file, List<String> arguments)
             throws IOException, InterruptedException {
         List<String> inputs = new InputReader(session.interpreters()::isUnfinished)
-                .split(CompactSource.runnable(SolutionFiles.read(file)));
+                .split(CompactSource.toSourceFiles(SolutionFiles.read(file)));
         if (inputs.stream().anyMatch(each -> Language.of(each) != Language.JAVA)) {
             return Reply.refused(Message.of(
                     "{0} has commands, and a job can run only Java. Open it without the &.", file.getFileName()));

@@ -165,7 +165,7 @@ final class SavedProgram {
         }
         // Compile the call in a method. Directly in a class it would be an initializer, which cannot loop forever.
         String asMethod = "void backgroundCall() throws Throwable {\n"
-                + ParsedInput.of(call).terminated() + "\n}";
+                + ParsedInput.of(call).withFinalSemicolon() + "\n}";
         List<CompileProblem> errorsOfCall = program.errorsOfOtherFile("", variables.declarations() + asMethod);
         if (!errorsOfCall.isEmpty()) {
             return Reply.failed(CompileErrors.page(errorsOfCall.subList(0, 1)));

@@ -39,7 +39,7 @@ final class StrayInput {
                     .filter(any -> !isDeclared.test(line.replaceAll("\\W", "")));
         }
         if (Language.of(line) != Language.JAVA
-                || ShellLines.unlessVariable(line).isPresent()) {
+                || ShellLines.translateAmbiguous(line).isPresent()) {
             return Optional.empty();
         }
         if (line.matches("[?？!！]+")) {

@@ -107,7 +107,7 @@ public final class JobVariables {
         return java.variables().stream()
                 .filter(variable -> variable.name().equals(name))
                 .map(variable -> name + " = " + variable.value() + ";")
-                .anyMatch(present ->
-                        ofProgram.stream().noneMatch(each -> each.terminated().endsWith(present)));
+                .anyMatch(present -> ofProgram.stream()
+                        .noneMatch(each -> each.withFinalSemicolon().endsWith(present)));
     }
 }

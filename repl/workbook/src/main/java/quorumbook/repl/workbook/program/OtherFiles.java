@@ -70,8 +70,9 @@ public final class OtherFiles {
         // After a syntax error, what looks like a statement may be part of a method, so all Java stays. All Java also
         // stays if workers skip a statement that changes a variable of the program: the learner may want to move that
         // statement, and without the calls around it, it would look like initialization instead of test data.
-        boolean keepsAllJava = isBroken(opened) || opened.placed().stream().anyMatch(layout::isLeftOut);
-        Predicate<ProgramSource.Placed> stays = each -> layout.isLoaded(each)
+        boolean keepsAllJava =
+                isBroken(opened) || opened.locatedInputs().stream().anyMatch(layout::isLeftOut);
+        Predicate<ProgramSource.LocatedInput> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()
                 || layout.looksLikeSetUp(each)
                 || (keepsAllJava && Language.of(each.input().text()) == Language.JAVA);

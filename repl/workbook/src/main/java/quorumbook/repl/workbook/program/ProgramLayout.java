@@ -28,42 +28,42 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
         return select(each -> !isLoaded(each));
     }
 
-    private List<ParsedInput> select(Predicate<ProgramSource.Placed> wanted) {
-        return source.placed().stream()
+    private List<ParsedInput> select(Predicate<ProgramSource.LocatedInput> wanted) {
+        return source.locatedInputs().stream()
                 .filter(wanted)
-                .map(ProgramSource.Placed::input)
+                .map(ProgramSource.LocatedInput::input)
                 .toList();
     }
 
-    boolean isLoaded(ProgramSource.Placed input) {
+    boolean isLoaded(ProgramSource.LocatedInput input) {
         return setUpIn(input).findAny().isPresent() || (input.input().isDeclaration() && !runsWithStatements(input));
     }
 
     /** Whether the input changes a variable of the program, although no worker runs it. */
-    boolean isLeftOut(ProgramSource.Placed input) {
+    boolean isLeftOut(ProgramSource.LocatedInput input) {
         return trialLinesIn(input).anyMatch(TrialLine::changesProgram);
     }
 
     /** Whether the learner may mistake the input for set-up, although no worker runs it. */
-    boolean looksLikeSetUp(ProgramSource.Placed input) {
+    boolean looksLikeSetUp(ProgramSource.LocatedInput input) {
         return trialLinesIn(input)
                 .anyMatch(each -> each.isAboveTask() && each.reason().kind() != SkipReason.Kind.CALLS_TASK);
     }
 
     /** The names of the variables that the input sets up. */
-    Set<String> setUpBy(ProgramSource.Placed input) {
+    Set<String> setUpBy(ProgramSource.LocatedInput input) {
         return setUpIn(input).flatMap(each -> each.variables().stream()).collect(Collectors.toSet());
     }
 
     /** The statements that set up one of these variables. */
-    List<ProgramSource.Placed> setUpOf(Set<String> variables) {
-        return source.placed().stream()
+    List<ProgramSource.LocatedInput> setUpOf(Set<String> variables) {
+        return source.locatedInputs().stream()
                 .filter(each -> !each.input().isDeclaration() && !Collections.disjoint(setUpBy(each), variables))
                 .toList();
     }
 
     /** The statements that set up only these variables. */
-    List<ProgramSource.Placed> setUpOnlyOf(Set<String> variables) {
+    List<ProgramSource.LocatedInput> setUpOnlyOf(Set<String> variables) {
         return setUpOf(variables).stream()
                 .filter(each -> variables.containsAll(setUpBy(each)))
                 .toList();
@@ -79,22 +79,22 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
     boolean isSetUp(ParsedInput input) {
         return !input.isDeclaration()
                 && declarations().stream()
-                        .anyMatch(each ->
-                                !each.isDeclaration() && each.terminated().equals(input.terminated()));
+                        .anyMatch(each -> !each.isDeclaration()
+                                && each.withFinalSemicolon().equals(input.withFinalSemicolon()));
     }
 
-    private Stream<SetUpLine> setUpIn(ProgramSource.Placed input) {
+    private Stream<SetUpLine> setUpIn(ProgramSource.LocatedInput input) {
         return setUpLines.stream().filter(each -> input.hasLine(each.line()));
     }
 
     /** Whether the program has this variable or block, and workers run it. */
     boolean hasMember(ParsedInput input) {
-        return source.placed().stream()
+        return source.locatedInputs().stream()
                 .anyMatch(each -> each.input().equals(input)
                         && trialLinesIn(each).findAny().isEmpty());
     }
 
-    private boolean runsWithStatements(ProgramSource.Placed input) {
+    private boolean runsWithStatements(ProgramSource.LocatedInput input) {
         return trialLinesIn(input)
                 .filter(TrialLine::runsWithStatements)
                 .flatMap(each -> each.variables().stream())
@@ -102,7 +102,7 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
                 .containsAll(input.input().names());
     }
 
-    private Stream<TrialLine> trialLinesIn(ProgramSource.Placed input) {
+    private Stream<TrialLine> trialLinesIn(ProgramSource.LocatedInput input) {
         return trialLines.stream().filter(each -> input.hasLine(each.line()));
     }
 }

@@ -172,8 +172,8 @@ final class ProgramLoader {
     private static boolean isAmong(List<ParsedInput> snippets, ParsedInput input) {
         return input.declarations().stream()
                 .allMatch(declared -> snippets.stream()
-                        .anyMatch(each ->
-                                each.replaces(declared) && input.terminated().contains(each.terminated())));
+                        .anyMatch(each -> each.replaces(declared)
+                                && input.withFinalSemicolon().contains(each.withFinalSemicolon())));
     }
 
     static boolean hasOnlyThrown(Evaluation evaluation) {

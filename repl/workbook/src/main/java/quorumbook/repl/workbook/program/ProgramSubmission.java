@@ -81,7 +81,7 @@ public record ProgramSubmission(
     }
 
     /** The text to hand in for an input of the file. A statement or command that has run is commented out, as the typed inputs have it. */
-    private String written(ProgramSource.Placed placed, ProgramLayout layout, List<String> everything) {
+    private String written(ProgramSource.LocatedInput placed, ProgramLayout layout, List<String> everything) {
         ParsedInput input = placed.input();
         boolean isAction = !layout.isLoaded(placed);
         if (isAction && layout.isLeftOut(placed)) {

@@ -15,7 +15,7 @@ import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
-import quorumbook.repl.input.ProgramSource.Placed;
+import quorumbook.repl.input.ProgramSource.LocatedInput;
 
 /**
  * The edits that the prompt makes to a program, as pure functions. They preserve all other declarations and all comments. An input is one
@@ -32,11 +32,12 @@ public final class SourceEdits {
      */
     public static ProgramSource with(
             ProgramSource program, ParsedInput typed, List<String> comments, Predicate<ParsedInput> superseded) {
-        List<Placed> old = matching(program, each -> typed.redefines(each) || superseded.test(each))
+        List<LocatedInput> old = matching(program, each -> typed.redefines(each) || superseded.test(each))
                 .toList();
         if (old.isEmpty()) {
             return inOrder(
-                    program.insert(usualPlace(program, typed), lines(comments.stream(), typed.terminated())), typed);
+                    program.insert(usualPlace(program, typed), lines(comments.stream(), typed.withFinalSemicolon())),
+                    typed);
         }
         // Edit from the bottom up, so that the line numbers of the remaining matches stay valid.
         ProgramSource result = program;
@@ -56,13 +57,14 @@ public final class SourceEdits {
             ProgramLayout layout, List<TypedScript.Addition> additions, Function<ParsedInput, List<String>> comments) {
         ProgramSource program = layout.source();
         Map<String, Set<String>> setUp = new HashMap<>();
-        program.placed().forEach(each -> setUp.putIfAbsent(each.input().text(), layout.setUpBy(each)));
+        program.locatedInputs().forEach(each -> setUp.putIfAbsent(each.input().text(), layout.setUpBy(each)));
         for (TypedScript.Addition each : additions) {
             ParsedInput typed = each.input();
             program = typed.isVariable()
                     ? with(program, typed, comments.apply(typed), any -> false)
-                    : withStatement(program, each, lines(comments.apply(typed).stream(), typed.terminated()), setUp);
-            setUp.put(typed.terminated(), each.setsUp());
+                    : withStatement(
+                            program, each, lines(comments.apply(typed).stream(), typed.withFinalSemicolon()), setUp);
+            setUp.put(typed.withFinalSemicolon(), each.setsUp());
         }
         return program;
     }
@@ -91,7 +93,7 @@ public final class SourceEdits {
 
     /** The program without the statements that set up these variables, except those that another variable needs too. */
     static ProgramSource withoutSetUpOf(ProgramLayout layout, Set<String> variables) {
-        List<Placed> statements = layout.setUpOnlyOf(variables);
+        List<LocatedInput> statements = layout.setUpOnlyOf(variables);
         ProgramSource result = layout.source();
         for (int index = statements.size() - 1; index >= 0; index--) {
             result = result.replace(statements.get(index), "");
@@ -130,8 +132,8 @@ public final class SourceEdits {
         boolean fitsInside =
                 replaced.size() == 1 && JavaSources.of(typed.text()).isEmpty();
         return fitsInside
-                ? earlier.replacing(replaced.get(0), typed.terminated())
-                : (typed.terminated() + "\n"
+                ? earlier.replacing(replaced.get(0), typed.withFinalSemicolon())
+                : (typed.withFinalSemicolon() + "\n"
                                 + earlier.without(each -> replaced.stream().anyMatch(each::replaces)))
                         .strip();
     }
@@ -141,12 +143,12 @@ public final class SourceEdits {
      * statement or field that uses them. Methods and types go last.
      */
     private static int usualPlace(ProgramSource program, ParsedInput typed) {
-        if (typed.isImport() && !program.placed().isEmpty()) {
-            return program.placed().stream()
+        if (typed.isImport() && !program.locatedInputs().isEmpty()) {
+            return program.locatedInputs().stream()
                     .takeWhile(each -> each.input().isImport())
-                    .mapToInt(Placed::end)
+                    .mapToInt(LocatedInput::end)
                     .max()
-                    .orElse(program.startOfComments(program.placed().get(0)));
+                    .orElse(program.startOfComments(program.locatedInputs().get(0)));
         }
         List<ParsedInput> above = program.aboveStatements();
         Predicate<ParsedInput> isField = each -> each.isVariable() ? above.contains(each) : each.isInitializerBlock();
@@ -158,7 +160,7 @@ public final class SourceEdits {
                             program,
                             each -> TypedMembers.isMethodOrType(each)
                                     || (!hasStatements && Language.of(each.text()) == Language.JAVA))
-                    .mapToInt(Placed::end)
+                    .mapToInt(LocatedInput::end)
                     .max()
                     .orElse(endOfText);
         }
@@ -171,8 +173,9 @@ public final class SourceEdits {
                 .toList();
         Predicate<ParsedInput> mayPrepare =
                 each -> !each.isDeclaration() && used.stream().anyMatch(each::needs);
-        int usual =
-                matching(program, isField.or(mayPrepare)).mapToInt(Placed::end).reduce(firstMethod, Math::max);
+        int usual = matching(program, isField.or(mayPrepare))
+                .mapToInt(LocatedInput::end)
+                .reduce(firstMethod, Math::max);
         return matching(program, each -> each.needs(typed) && !TypedMembers.isMethodOrType(each))
                 .mapToInt(program::startOfComments)
                 .reduce(usual, Math::min);
@@ -188,8 +191,8 @@ public final class SourceEdits {
         for (ParsedInput user : all) {
             boolean isAffected = typed.redefines(user) || (user.isVariable() && reaches(user, typed, all));
             for (ParsedInput needed : isAffected ? prerequisites(user, all) : List.<ParsedInput>of()) {
-                Optional<Placed> upper = matching(result, user::equals).findFirst();
-                Optional<Placed> lower = matching(result, needed::equals).findFirst();
+                Optional<LocatedInput> upper = matching(result, user::equals).findFirst();
+                Optional<LocatedInput> lower = matching(result, needed::equals).findFirst();
                 if (upper.isPresent() && lower.isPresent() && canMoveAbove(result, lower.get(), upper.get())) {
                     result = result.moveAbove(lower.get(), upper.get());
                 }
@@ -199,7 +202,7 @@ public final class SourceEdits {
     }
 
     /** Whether the move is safe. A variable must stay below a statement or block that may prepare what its initializer uses. */
-    private static boolean canMoveAbove(ProgramSource program, Placed lower, Placed upper) {
+    private static boolean canMoveAbove(ProgramSource program, LocatedInput lower, LocatedInput upper) {
         List<ParsedInput> used = program.declarations().stream()
                 .filter(each -> each.isVariable()
                         && lower.input().isVariable()
@@ -239,7 +242,7 @@ public final class SourceEdits {
         return ParsedInput.neededBy(List.of(user), all).stream().anyMatch(used::redefines);
     }
 
-    private static Stream<Placed> matching(ProgramSource program, Predicate<ParsedInput> wanted) {
-        return program.placed().stream().filter(each -> wanted.test(each.input()));
+    private static Stream<LocatedInput> matching(ProgramSource program, Predicate<ParsedInput> wanted) {
+        return program.locatedInputs().stream().filter(each -> wanted.test(each.input()));
     }
 }

@@ -33,7 +33,7 @@ final class TypedMembers {
     private record Compiled(String text, List<CompileProblem> errors) {
         /** The member's errors, with positions relative to it. Empty if a later version has replaced the member. */
         Optional<List<CompileProblem>> errorsOf(ParsedInput member) {
-            String code = member.terminated();
+            String code = member.withFinalSemicolon();
             int start = text.lastIndexOf(code);
             return start < 0
                     ? Optional.empty()

@@ -17,7 +17,7 @@ import quorumbook.repl.input.Dependencies;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
-import quorumbook.repl.input.ProgramSource.Placed;
+import quorumbook.repl.input.ProgramSource.LocatedInput;
 
 /**
  * The variables and statements that were typed in an attempt, in their order. A set-up statement initializes a variable of the learner's
@@ -106,7 +106,8 @@ final class TypedScript {
 
     boolean hasJustDeclared(ParsedInput variable) {
         return lines.stream()
-                .anyMatch(each -> each.isRecent && each.input.terminated().equals(variable.terminated()));
+                .anyMatch(
+                        each -> each.isRecent && each.input.withFinalSemicolon().equals(variable.withFinalSemicolon()));
     }
 
     void addStatement(ParsedInput statement) {
@@ -121,7 +122,7 @@ final class TypedScript {
             List<ParsedInput> task =
                     Stream.concat(savedMethods().stream(), lastCall.stream()).toList();
             ProgramLayout layout = layoutOf(savedFieldsBefore(related), task, inputs(related));
-            List<Placed> placed = layout.source().placed();
+            List<LocatedInput> placed = layout.source().locatedInputs();
             if (layout.isLeftOut(placed.get(placed.size() - 1))) {
                 lines.remove(line);
                 leftOut.retainAll(leftOut(program.saved()));
@@ -169,7 +170,7 @@ final class TypedScript {
         Map<Line, Set<String>> setUp = new HashMap<>();
         int start = above.stream().mapToInt(TypedScript::lineCount).sum();
         for (Line each : related) {
-            setUp.put(each, layout.setUpBy(new Placed(each.input, start, start + lineCount(each.input))));
+            setUp.put(each, layout.setUpBy(new LocatedInput(each.input, start, start + lineCount(each.input))));
             start += lineCount(each.input);
         }
         setUp.values().removeIf(Set::isEmpty);
@@ -187,7 +188,8 @@ final class TypedScript {
                         setUp.getOrDefault(each, Set.of()),
                         other -> (each.isRecreation && other.isVariable())
                                 || before.stream()
-                                        .anyMatch(typed -> typed.terminated().equals(other.text()))));
+                                        .anyMatch(typed ->
+                                                typed.withFinalSemicolon().equals(other.text()))));
             }
         }
         lines.removeAll(related.stream().filter(this::staysAnExperiment).toList());
@@ -240,10 +242,10 @@ final class TypedScript {
     private List<ParsedInput> savedFieldsBefore(List<Line> typed) {
         List<String> repeated = typed.stream()
                 .filter(each -> each.isInFile && !each.input.isDeclaration())
-                .map(each -> each.input.terminated())
+                .map(each -> each.input.withFinalSemicolon())
                 .toList();
         return program.layout(program.saved()).declarations().stream()
-                .filter(each -> !TypedMembers.isMethodOrType(each) && !repeated.contains(each.terminated()))
+                .filter(each -> !TypedMembers.isMethodOrType(each) && !repeated.contains(each.withFinalSemicolon()))
                 .toList();
     }
 
@@ -256,7 +258,7 @@ final class TypedScript {
     private ProgramLayout layoutOf(List<ParsedInput> top, List<ParsedInput> middle, List<ParsedInput> bottom) {
         String text = InputReader.write(Stream.of(top, middle, bottom)
                 .flatMap(List::stream)
-                .map(ParsedInput::terminated)
+                .map(ParsedInput::withFinalSemicolon)
                 .toList());
         return program.compiledLayout(new ProgramSource(text, program.reader()));
     }
