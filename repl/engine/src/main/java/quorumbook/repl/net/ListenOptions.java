@@ -28,7 +28,7 @@ public record ListenOptions(InetAddress address, Optional<Integer> port, Optiona
         if (advertise.isPresent()) {
             return advertise.get();
         }
-        return address.isAnyLocalAddress() ? choose(networkAddresses(), previous) : literal();
+        return address.isAnyLocalAddress() ? choose(networkAddresses(), previous) : urlHost();
     }
 
     static String choose(List<String> addresses, Optional<String> previous) throws IOException {
@@ -56,7 +56,7 @@ public record ListenOptions(InetAddress address, Optional<Integer> port, Optiona
     }
 
     /** The address as in a URL. The scope of an IPv6 address names an interface of this machine, and is left out. */
-    public String literal() {
+    public String urlHost() {
         return address instanceof Inet6Address
                 ? "[" + address.getHostAddress().replaceFirst("%.*", "") + "]"
                 : address.getHostAddress();

@@ -92,7 +92,7 @@ public final class EmbeddedBroker implements AutoCloseable {
             probe.bind(new InetSocketAddress(listen.address(), wanted));
             String port = ":" + probe.getLocalPort();
             return new BrokerSettings(
-                    listen.literal() + port,
+                    listen.urlHost() + port,
                     listen.host(Optional.empty()) + port,
                     claims.get(0).port(),
                     claims.get(1).port(),
@@ -100,7 +100,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         } catch (IOException e) {
             throw new QueueException(
                     "The embedded broker cannot listen on %s:%d (%s). --listen takes an address of this machine, and --port a free port."
-                            .formatted(listen.literal(), wanted, e.getMessage()),
+                            .formatted(listen.urlHost(), wanted, e.getMessage()),
                     e);
         }
     }
