@@ -43,17 +43,19 @@ public final class PageUpdates implements AutoCloseable {
 
     /** Sends {@code content} as an "update" event now and whenever it changes, until the browser or the server closes. */
     public void stream(SseClient client, Supplier<String> content) {
-        String sent = null;
+        String lastSent = null;
         try {
-            for (long seen = awaitAfter(-1); seen >= 0 && !client.terminated(); seen = awaitAfter(seen)) {
+            for (long seenVersion = awaitNewVersion(-1);
+                    seenVersion >= 0 && !client.terminated();
+                    seenVersion = awaitNewVersion(seenVersion)) {
                 // In an event stream, a carriage return ends a line and could start a field of its own.
                 String current = content.get().replace("\r\n", "\n").replace('\r', '\n');
                 Duration gap = minimumGap;
-                if (current.equals(sent)) {
+                if (current.equals(lastSent)) {
                     client.sendComment("unchanged");
                 } else {
                     client.sendEvent("update", current);
-                    sent = current;
+                    lastSent = current;
                     gap = gapAfter(current);
                 }
                 waitUntil(() -> closed, gap);
@@ -70,8 +72,8 @@ public final class PageUpdates implements AutoCloseable {
     }
 
     /** Waits until the version changes or {@link #REFRESH} has passed. Returns the current version, or -1 once closed. */
-    private synchronized long awaitAfter(long seen) throws InterruptedException {
-        waitUntil(() -> closed || version != seen, REFRESH);
+    private synchronized long awaitNewVersion(long seenVersion) throws InterruptedException {
+        waitUntil(() -> closed || version != seenVersion, REFRESH);
         return closed ? -1 : version;
     }
 

@@ -30,13 +30,13 @@ public final class WebServer implements AutoCloseable {
             config.jetty.host = "127.0.0.1";
             config.jetty.port = 0;
             config.jetty.threadPool = threads();
-            config.routes.exception(Exception.class, WebServer::failed);
+            config.routes.exception(Exception.class, WebServer::handleFailure);
             setUp.accept(config);
         }));
     }
 
     /** Responds with status 500. The client may be on another computer, so the response reveals neither the exception nor a path. */
-    private static void failed(Exception failure, Context request) {
+    private static void handleFailure(Exception failure, Context request) {
         Unexpected.log("An HTTP request failed.", failure);
         request.status(HttpStatus.INTERNAL_SERVER_ERROR)
                 .contentType("text/plain; charset=utf-8")
