@@ -13,7 +13,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -44,7 +44,7 @@ class LessonsToReadIT {
             for (Block.Run run : workbook.lesson().content().runs()) {
                 assertThat(dialogue.submit(run.source()))
                         .as("%s:%s\n%s", workbook.lesson().content().source(), run.line(), screen.text())
-                        .isEqualTo(Turn.DONE);
+                        .isEqualTo(InputResult.DONE);
             }
         }
     }

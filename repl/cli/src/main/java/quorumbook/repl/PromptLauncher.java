@@ -30,7 +30,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.i18n.LanguageSetting;
 import quorumbook.repl.i18n.Languages;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -160,7 +160,7 @@ final class PromptLauncher {
                                 .resume()
                                 .then(workbook.quizzes().reminder()));
             }
-            if (conversation.submitAll(firstInput(start)) == Turn.FAILED) {
+            if (conversation.submitAll(firstInput(start)) == InputResult.FAILED) {
                 return Main.INFRASTRUCTURE_FAILURE;
             }
             screen.serve(conversation);
@@ -217,7 +217,7 @@ final class PromptLauncher {
 
             if (playground.isEmpty()) {
                 workbook.navigator().open(content.syllabus().first());
-            } else if (conversation.submit(SHOW_PLAYGROUND) == Turn.FAILED) {
+            } else if (conversation.submit(SHOW_PLAYGROUND) == InputResult.FAILED) {
                 return Main.INFRASTRUCTURE_FAILURE;
             }
             if (start.opensPage()) {

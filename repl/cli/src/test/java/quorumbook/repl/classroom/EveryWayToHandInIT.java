@@ -28,7 +28,7 @@ import quorumbook.repl.file.Places;
 import quorumbook.repl.grading.export.AutograderZip;
 import quorumbook.repl.ide.IdeProject;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.testing.Checkout;
 import quorumbook.repl.workbook.Journal;
@@ -220,7 +220,8 @@ class EveryWayToHandInIT {
             }
             case WATCH -> {
                 Path file = writeProject(answer);
-                CompletableFuture<Turn> watching = CompletableFuture.supplyAsync(() -> prompt.submit("/watch " + file));
+                CompletableFuture<InputResult> watching =
+                        CompletableFuture.supplyAsync(() -> prompt.submit("/watch " + file));
                 assertThat(Eventually.holds(
                                 Duration.ofMinutes(3),
                                 () -> workbook.solutions().of(EXERCISE).isPresent()))

@@ -16,7 +16,7 @@ public final class BoundedScreen implements Screen {
     private final Runnable onLimitExceeded;
     private final StringBuilder head = new StringBuilder();
     private final StringBuilder tail = new StringBuilder();
-    private long dropped;
+    private long droppedCharacters;
     private long totalCharacters;
     private boolean hasReportedLimit;
 
@@ -64,7 +64,7 @@ public final class BoundedScreen implements Screen {
         head.append(text, 0, first);
         String rest = text.substring(first);
         if (rest.length() > keptCharacters) {
-            dropped += tail.length() + rest.length() - keptCharacters;
+            droppedCharacters += tail.length() + rest.length() - keptCharacters;
             tail.setLength(0);
             tail.append(rest, rest.length() - keptCharacters, rest.length());
             return;
@@ -72,7 +72,7 @@ public final class BoundedScreen implements Screen {
         tail.append(rest);
         // Trim only when the tail has doubled, because deleting from the front copies all remaining characters.
         if (tail.length() > 2 * keptCharacters) {
-            dropped += tail.length() - keptCharacters;
+            droppedCharacters += tail.length() - keptCharacters;
             tail.delete(0, tail.length() - keptCharacters);
         }
     }
@@ -107,7 +107,7 @@ public final class BoundedScreen implements Screen {
     public synchronized String text() {
         int excess = Math.max(0, tail.length() - keptCharacters);
         String end = tail.substring(excess);
-        long missing = dropped + excess;
+        long missing = droppedCharacters + excess;
         return missing == 0
                 ? head + end
                 : head + translator.text(Texts.of("\n… {0} characters left out …\n", missing)) + end;

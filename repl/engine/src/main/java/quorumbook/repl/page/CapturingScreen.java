@@ -71,7 +71,7 @@ public final class CapturingScreen implements Screen {
     }
 
     /** The pages as plain text, without what was streamed. */
-    public synchronized String shown() {
+    public synchronized String pagesText() {
         return pages.stream().map(Page::plainText).collect(Collectors.joining("\n"));
     }
 

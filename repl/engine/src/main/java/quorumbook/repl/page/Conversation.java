@@ -9,18 +9,18 @@ public interface Conversation extends InputRunner {
     String prompt();
 
     /** Text to put into the edit line, such as a lesson's next {@code run} block, which the learner may run or change. Usually empty. */
-    Optional<String> offered();
+    Optional<String> suggestedInput();
 
     /** Whether the suggested text is only the beginning of a line, which the learner completes. */
-    static boolean needsMore(String offered) {
-        return offered.endsWith(" ");
+    static boolean needsMore(String suggestedInput) {
+        return suggestedInput.endsWith(" ");
     }
 
     /** Whether Enter should continue on a new line because the Java typed so far is not complete. */
     boolean isUnfinished(String input);
 
     /** Runs each input of a text that was typed or pasted. */
-    Turn submitAll(String text);
+    InputResult submitAll(String text);
 
     /** The completions at the cursor. It returns quickly: it waits at most half a second for the cluster. */
     List<Suggestion> complete(String input, int cursor);
@@ -37,7 +37,7 @@ public interface Conversation extends InputRunner {
     }
 
     /** The result of running an input. {@code LEAVE} asks the terminal to exit. */
-    enum Turn {
+    enum InputResult {
         DONE,
         FAILED,
         LEAVE

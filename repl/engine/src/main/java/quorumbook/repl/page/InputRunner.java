@@ -8,7 +8,7 @@ public interface InputRunner {
     List<String> inputs(String text);
 
     /** Runs one input and shows its output. Returns when it is done or interrupted. */
-    Conversation.Turn submit(String input);
+    Conversation.InputResult submit(String input);
 
     /** Stops the running input, if there is one. Call it from another thread. */
     void interrupt();

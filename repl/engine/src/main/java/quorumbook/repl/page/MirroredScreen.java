@@ -10,30 +10,30 @@ import java.util.stream.Stream;
 
 /** Forwards all output to another screen, and sends a copy to a listener, such as the live page in a browser. */
 public final class MirroredScreen implements Screen {
-    private static final int MAX_MISSED = 5;
+    private static final int MAX_MISSED_NOTICES = 5;
 
     private final Screen screen;
-    private final Deque<Page> missed = new ConcurrentLinkedDeque<>();
+    private final Deque<Page> missedNotices = new ConcurrentLinkedDeque<>();
 
     private volatile Optional<Listener> listener = Optional.empty();
 
     /** Gets a copy of what is shown, on the thread that shows it. */
     public interface Listener {
-        void shown(Page page);
+        void onPage(Page page);
 
         /** Receives a notice that was shown before the listener was set. */
-        void missed(Page page);
+        void onMissedNotice(Page page);
 
-        void happened(Page page);
+        void onEvent(Page page);
 
         /** The page replaces what the running input has shown so far. */
-        void replaced(Page page);
+        void onPageReplaced(Page page);
 
-        void streamed(Stream stream, String text);
+        void onStreamedText(Stream stream, String text);
 
-        void asking(boolean forYesOrNo);
+        void onQuestion(boolean forYesOrNo);
 
-        void answered(String prompt, String answer);
+        void onAnswer(String prompt, String answer);
 
         /** Whether the running input came from the listener. If so, the listener opens files for editing, and the screen does not. */
         boolean hasSentInput();
@@ -51,41 +51,41 @@ public final class MirroredScreen implements Screen {
 
     public void setListener(Optional<Listener> listener) {
         this.listener = listener;
-        listener.ifPresent(added -> missed.forEach(added::missed));
-        missed.clear();
+        listener.ifPresent(added -> missedNotices.forEach(added::onMissedNotice));
+        missedNotices.clear();
     }
 
     /** Stores a notice for a listener that is set shortly afterwards, such as the browser page that {@code --web} opens. */
     public void keepForListener(Page page) {
         if (listener.isEmpty()) {
-            missed.add(page);
-            if (missed.size() > MAX_MISSED) {
-                missed.poll();
+            missedNotices.add(page);
+            if (missedNotices.size() > MAX_MISSED_NOTICES) {
+                missedNotices.poll();
             }
         }
     }
 
     /** Discards the stored notices. Call it when the learner types in the terminal, and so has already seen them there. */
     public void forgetNotices() {
-        missed.clear();
+        missedNotices.clear();
     }
 
     @Override
     public void show(Page page) {
-        listener.ifPresent(copy -> copy.shown(page));
+        listener.ifPresent(mirror -> mirror.onPage(page));
         screen.show(page);
     }
 
     @Override
     public void stream(Stream stream, String text) {
-        listener.ifPresent(copy -> copy.streamed(stream, text));
+        listener.ifPresent(mirror -> mirror.onStreamedText(stream, text));
         screen.stream(stream, text);
     }
 
     @Override
     public void showEvent(Page page) {
         keepForListener(page);
-        listener.ifPresent(copy -> copy.happened(page));
+        listener.ifPresent(mirror -> mirror.onEvent(page));
         screen.showEvent(page);
     }
 
@@ -93,20 +93,20 @@ public final class MirroredScreen implements Screen {
     public void follow(Callable<Page> pages) throws Exception {
         screen.follow(() -> {
             Page page = pages.call();
-            listener.ifPresent(copy -> copy.replaced(page));
+            listener.ifPresent(mirror -> mirror.onPageReplaced(page));
             return page;
         });
     }
 
     @Override
     public void busy(String phase) {
-        listener.ifPresent(copy -> copy.busy(phase));
+        listener.ifPresent(mirror -> mirror.busy(phase));
         screen.busy(phase);
     }
 
     @Override
     public void idle() {
-        listener.ifPresent(copy -> copy.busy(""));
+        listener.ifPresent(mirror -> mirror.busy(""));
         screen.idle();
     }
 
@@ -116,9 +116,9 @@ public final class MirroredScreen implements Screen {
     }
 
     private Optional<String> ask(String prompt, boolean forYesOrNo) {
-        listener.ifPresent(copy -> copy.asking(forYesOrNo));
+        listener.ifPresent(mirror -> mirror.onQuestion(forYesOrNo));
         Optional<String> answer = screen.ask(prompt);
-        answer.ifPresent(line -> listener.ifPresent(copy -> copy.answered(prompt, line)));
+        answer.ifPresent(line -> listener.ifPresent(mirror -> mirror.onAnswer(prompt, line)));
         return answer;
     }
 
@@ -128,7 +128,7 @@ public final class MirroredScreen implements Screen {
     }
 
     @Override
-    public boolean isInPage() {
+    public boolean isInputFromLivePage() {
         return listener.filter(Listener::hasSentInput).isPresent();
     }
 
@@ -144,7 +144,7 @@ public final class MirroredScreen implements Screen {
 
     @Override
     public EditResult edit(Path file, int line, List<LineNote> notes) {
-        if (isInPage()) {
+        if (isInputFromLivePage()) {
             listener.ifPresent(page -> page.edit(file, line));
             return EditResult.STILL_OPEN;
         }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;
-    private volatile Optional<Consumer<String>> reader = Optional.empty();
+    private volatile Optional<Consumer<String>> textListener = Optional.empty();
 
     public MutedScreen(Screen screen) {
         this.screen = screen;
@@ -29,14 +29,14 @@ public final class MutedScreen implements Screen {
     }
 
     /** Sets a listener that receives the English text of later output, on the thread that shows the output. */
-    public void setReader(Optional<Consumer<String>> next) {
-        reader = next;
+    public void setTextListener(Optional<Consumer<String>> next) {
+        textListener = next;
     }
 
     private void unlessMuted(Runnable showing, Supplier<String> text) {
         unlessMuted(() -> {
             showing.run();
-            reader.ifPresent(each -> each.accept(text.get()));
+            textListener.ifPresent(each -> each.accept(text.get()));
         });
     }
 
@@ -87,8 +87,8 @@ public final class MutedScreen implements Screen {
     }
 
     @Override
-    public boolean isInPage() {
-        return screen.isInPage();
+    public boolean isInputFromLivePage() {
+        return screen.isInputFromLivePage();
     }
 
     @Override

@@ -14,7 +14,7 @@ import quorumbook.labs.await.Eventually;
  */
 public final class RemoteCommands {
     /** How often an idle prompt calls {@link #take}. */
-    public static final Duration POLL = Duration.ofMillis(40);
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(40);
 
     /** The answer that stands for Ctrl-C. */
     public static final String CANCEL = "\u0003";
@@ -22,8 +22,8 @@ public final class RemoteCommands {
     /** The answer that stands for Ctrl-D. */
     public static final String END = "\u0004";
 
-    private Optional<Request> waiting = Optional.empty();
-    private Optional<String> running = Optional.empty();
+    private Optional<Request> pendingRequest = Optional.empty();
+    private Optional<String> runningInput = Optional.empty();
     private boolean isRemote;
     private Optional<String> question = Optional.empty();
     private BooleanSupplier ctrlC = () -> false;
@@ -35,19 +35,19 @@ public final class RemoteCommands {
     public boolean send(String command, Duration timeout) {
         try {
             if (closePager()) {
-                Eventually.holds(timeout, () -> running().isEmpty());
+                Eventually.holds(timeout, () -> runningInput().isEmpty());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
-        return handOver(command, timeout, () -> running.isEmpty());
+        return handOver(command, timeout, () -> runningInput.isEmpty());
     }
 
     /** Closes the pager, if it is open. Returns whether the running input has ended in time. */
     public boolean awaitIdle(Duration timeout) throws InterruptedException {
         closePager();
-        return Eventually.holds(timeout, () -> running().isEmpty());
+        return Eventually.holds(timeout, () -> runningInput().isEmpty());
     }
 
     /** Closes an open pager, which would wait for a key forever, because the sender of a command is not looking at the terminal. */
@@ -77,7 +77,7 @@ public final class RemoteCommands {
         int read = 0;
         while (read < lines.size()
                 && Eventually.holds(
-                        timeout, () -> question().isPresent() || running().isEmpty())
+                        timeout, () -> question().isPresent() || runningInput().isEmpty())
                 && answer(lines.get(read), timeout)) {
             read++;
         }
@@ -88,10 +88,11 @@ public final class RemoteCommands {
         Request request = new Request(line, new CompletableFuture<>());
         synchronized (this) {
             if (!isExpected.getAsBoolean()
-                    || (waiting.isPresent() && !waiting.get().taken().isDone())) {
+                    || (pendingRequest.isPresent()
+                            && !pendingRequest.get().taken().isDone())) {
                 return false;
             }
-            waiting = Optional.of(request);
+            pendingRequest = Optional.of(request);
         }
         return request.taken()
                 .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -102,7 +103,7 @@ public final class RemoteCommands {
     public boolean stop(Duration timeout) {
         synchronized (this) {
             if (question.isEmpty()) {
-                return running.isPresent() && ctrlC.getAsBoolean();
+                return runningInput.isPresent() && ctrlC.getAsBoolean();
             }
         }
         return answer(CANCEL, timeout);
@@ -116,7 +117,7 @@ public final class RemoteCommands {
     /** The line that the prompt must accept now, if one is waiting. */
     public synchronized Optional<String> take() {
         Optional<String> line =
-                waiting.filter(request -> request.taken().complete(true)).map(Request::command);
+                pendingRequest.filter(request -> request.taken().complete(true)).map(Request::command);
         // A learner who answers in the live page is looking at that page, even if the running input was typed in the
         // terminal.
         isRemote |= line.isPresent();
@@ -136,26 +137,26 @@ public final class RemoteCommands {
 
     public synchronized void setQuestion(Optional<String> prompt) {
         // An answer that comes too late must not run as a command.
-        refuseWaiting();
+        rejectPendingRequest();
         question = prompt;
     }
 
-    private void refuseWaiting() {
-        waiting.ifPresent(request -> request.taken().complete(false));
+    private void rejectPendingRequest() {
+        pendingRequest.ifPresent(request -> request.taken().complete(false));
     }
 
     public synchronized void inputStarted(String input) {
-        refuseWaiting();
-        running = Optional.of(input);
+        rejectPendingRequest();
+        runningInput = Optional.of(input);
     }
 
     public synchronized void inputEnded() {
         isRemote = false;
-        running = Optional.empty();
+        runningInput = Optional.empty();
     }
 
     /** The input that the prompt is running, if any. */
-    public synchronized Optional<String> running() {
-        return running;
+    public synchronized Optional<String> runningInput() {
+        return runningInput;
     }
 }

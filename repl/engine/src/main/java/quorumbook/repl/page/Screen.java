@@ -48,7 +48,7 @@ public interface Screen {
     }
 
     /** Whether the running input came from the live page, in which case the learner may not be looking at the terminal. */
-    default boolean isInPage() {
+    default boolean isInputFromLivePage() {
         return false;
     }
 

@@ -28,10 +28,10 @@ class RemoteCommandsTest {
     void aCommandIsRefusedUntilTheInputHasEndedAndIsNotQueued() {
         commands.inputStarted("/watch a.jsh");
 
-        assertThat(commands.running()).contains("/watch a.jsh");
+        assertThat(commands.runningInput()).contains("/watch a.jsh");
         assertThat(commands.send("/kill zk1", LONG)).isFalse();
         commands.inputEnded();
-        assertThat(commands.running()).isEmpty();
+        assertThat(commands.runningInput()).isEmpty();
         assertThat(commands.take()).isEmpty();
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.classroom.LocalClass;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 class ClassroomCommandsTest extends AtThePrompt {
     @Test
@@ -68,11 +68,11 @@ class ClassroomCommandsTest extends AtThePrompt {
 
     @Test
     void outsideAClassEachCommandSaysWhatToDo() {
-        assertThat(dialogue.submit("/ask")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/leave")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/join Ana")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/submit --class work")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/join")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/ask")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/leave")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/join Ana")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/submit --class work")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/join")).isEqualTo(InputResult.DONE);
 
         assertThat(screen.text())
                 .contains(
@@ -86,7 +86,7 @@ class ClassroomCommandsTest extends AtThePrompt {
     @Test
     void aSubmissionCannotJoinAClass() {
         assertThat(InputDispatcher.forSubmission(workbook.session()).submit("/join"))
-                .isEqualTo(Turn.FAILED);
+                .isEqualTo(InputResult.FAILED);
 
         assertThat(screen.text()).contains("/join is not allowed in a submission");
     }
@@ -98,14 +98,14 @@ class ClassroomCommandsTest extends AtThePrompt {
             dialogue.submit("/join " + teacher.invitation() + " Ana");
             dialogue.submit("/goto tree");
             workbook.session().recordInput("zk create /a");
-            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(InputResult.DONE);
             eventuallyContains(screen::text, "Handed in");
             workbook.session().recordInput("zk delete /a");
 
-            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.FAILED);
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(InputResult.FAILED);
             assertThat(handedIn).content().doesNotContain("delete");
 
-            assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(Turn.DONE);
+            assertThat(dialogue.submit("/submit --class --replace")).isEqualTo(InputResult.DONE);
             eventuallyContains(() -> Files.readString(handedIn), "delete");
         }
     }
@@ -123,7 +123,7 @@ class ClassroomCommandsTest extends AtThePrompt {
             eventuallyContains(() -> workbook.classroom().storedExercises().toString(), "missed-events");
 
             dialogue.submit("/goto tree");
-            assertThat(dialogue.submit("/submit --class")).isEqualTo(Turn.DONE);
+            assertThat(dialogue.submit("/submit --class")).isEqualTo(InputResult.DONE);
             dialogue.submit("/lessons");
             typeIn("missed-events", "/predict set-twice 2");
             dialogue.submit("/lessons");

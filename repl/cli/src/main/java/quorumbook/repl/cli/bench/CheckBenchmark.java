@@ -9,7 +9,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -61,9 +61,9 @@ final class CheckBenchmark implements SpeedBenchmark {
     public Map<String, Double> measureQuorumbook(Set<String> wanted) {
         PromptConversation dialogue = new PromptConversation(workbook.orElseThrow());
         long startNanos = System.nanoTime();
-        Turn turn = dialogue.submit("/check");
+        InputResult turn = dialogue.submit("/check");
         double seconds = figure.unit().of(System.nanoTime() - startNanos);
-        if (turn == Turn.LEAVE || workbook.get().session().latestReport().isEmpty()) {
+        if (turn == InputResult.LEAVE || workbook.get().session().latestReport().isEmpty()) {
             throw new IllegalStateException("/check came to no verdict");
         }
         return Map.of(figure.name(), seconds);

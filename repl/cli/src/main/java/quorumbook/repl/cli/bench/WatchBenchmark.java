@@ -17,7 +17,7 @@ import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -108,7 +108,7 @@ final class WatchBenchmark implements SpeedBenchmark {
         workbook.ifPresent(Workbook::close);
     }
 
-    private record RunningWatch(PromptConversation dialogue, CompletableFuture<Turn> end) {
+    private record RunningWatch(PromptConversation dialogue, CompletableFuture<InputResult> end) {
         /** Sends Ctrl-C until {@code /watch} returns, because the first Ctrl-C may only interrupt a running check. */
         void stop() {
             try {

@@ -41,7 +41,7 @@ final class CookedLine implements ActiveInput, TypedInput {
         try {
             while (true) {
                 int c = terminal.reader()
-                        .read(remote.isPresent() ? RemoteCommands.POLL.toMillis() : Keys.READ_TIMEOUT_MILLIS);
+                        .read(remote.isPresent() ? RemoteCommands.POLL_INTERVAL.toMillis() : Keys.READ_TIMEOUT_MILLIS);
                 Optional<String> command = c == NonBlockingReader.READ_EXPIRED && line.isEmpty()
                         ? remote.flatMap(RemoteCommands::take)
                         : Optional.empty();

@@ -10,7 +10,7 @@ import org.jline.reader.UserInterruptException;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.cli.terminal.Keys.Keyboard;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.DisplayMode;
@@ -48,10 +48,11 @@ public final class InteractivePrompt {
         screen.acceptFrom(conversation::remoteCommands);
         InputSource line = screen.keyboard() == Keyboard.COOKED ? cookedInput() : lineEditorInput();
         boolean showsOffer = true;
-        Turn turn = first.isEmpty() ? Turn.DONE : submit(first);
-        while (turn != Turn.LEAVE) {
+        InputResult turn = first.isEmpty() ? InputResult.DONE : submit(first);
+        while (turn != InputResult.LEAVE) {
             try {
-                String input = line.read(showsOffer ? conversation.offered().orElse("") : "");
+                String input =
+                        line.read(showsOffer ? conversation.suggestedInput().orElse("") : "");
                 showsOffer = true;
                 turn = input.isBlank() ? turn : submit(withoutLineEnd(input));
             } catch (UserInterruptException e) {
@@ -126,13 +127,13 @@ public final class InteractivePrompt {
         }
     }
 
-    private Turn submit(String input) {
+    private InputResult submit(String input) {
         try {
             return screen.runInterruptibly(conversation::interrupt, () -> conversation.submitAll(input));
         } catch (RuntimeException e) {
             screen.show(Page.of(Span.bad(Unexpected.report(e)))
                     .then(Page.of(Span.plain("If the lab no longer works, /reset starts it again."))));
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
     }
 

@@ -151,7 +151,7 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
     public Binding readBinding(KeyMap<Binding> keys, KeyMap<Binding> local) {
         Optional<RemoteCommands> remote = remoteCommands.get();
         if (remote.isPresent() && !lock.isHeldByCurrentThread()) {
-            while (peekCharacter(RemoteCommands.POLL.toMillis()) == NonBlockingReader.READ_EXPIRED) {
+            while (peekCharacter(RemoteCommands.POLL_INTERVAL.toMillis()) == NonBlockingReader.READ_EXPIRED) {
                 Optional<String> command = remote.get().take();
                 if (command.isPresent()) {
                     remoteCommand = command;

@@ -6,7 +6,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Screen;
@@ -30,10 +30,10 @@ public final class PageOnlyScreen implements Screen {
             interrupt.run();
             return true;
         });
-        Turn turn = Turn.DONE;
-        while (turn != Turn.LEAVE) {
+        InputResult turn = InputResult.DONE;
+        while (turn != InputResult.LEAVE) {
             try {
-                turn = nextLine(() -> true).map(conversation::submitAll).orElse(Turn.DONE);
+                turn = nextLine(() -> true).map(conversation::submitAll).orElse(InputResult.DONE);
             } catch (InterruptedException lateStop) {
                 // The interrupt was meant for the input that has just finished, so ignore it.
             } catch (RuntimeException e) {
@@ -45,7 +45,11 @@ public final class PageOnlyScreen implements Screen {
     private Optional<String> nextLine(BooleanSupplier isWanted) throws InterruptedException {
         Optional<String> line = Optional.empty();
         while (line.isEmpty() && isWanted.getAsBoolean()) {
-            line = Eventually.look(RemoteCommands.POLL, RemoteCommands.POLL, commands::take, Optional::isPresent)
+            line = Eventually.look(
+                            RemoteCommands.POLL_INTERVAL,
+                            RemoteCommands.POLL_INTERVAL,
+                            commands::take,
+                            Optional::isPresent)
                     .value();
         }
         return line;
@@ -56,7 +60,7 @@ public final class PageOnlyScreen implements Screen {
     public Optional<String> ask(String prompt) {
         commands.setQuestion(Optional.of(prompt));
         try {
-            Optional<String> line = nextLine(() -> commands.running().isPresent());
+            Optional<String> line = nextLine(() -> commands.runningInput().isPresent());
             if (line.equals(Optional.of(RemoteCommands.CANCEL))) {
                 interrupt.run();
                 return Optional.empty();

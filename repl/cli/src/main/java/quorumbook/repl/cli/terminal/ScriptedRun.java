@@ -10,7 +10,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.NormalizedText;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Screen;
 
 /** Submits the inputs of a script to a {@link Conversation} one at a time, as if they had been typed. */
@@ -31,15 +31,15 @@ public final class ScriptedRun {
                     .toList());
             for (String input : conversation.inputs(text)) {
                 int line = linesBefore + consumeLines(input, lines);
-                Turn turn = conversation.submit(input);
-                if (turn == Turn.FAILED) {
+                InputResult turn = conversation.submit(input);
+                if (turn == InputResult.FAILED) {
                     String message = Message.of(
                             "The script stopped at line {0}, because this input failed: {1}",
                             line, input.strip().lines().findFirst().orElse(""));
                     screen.stream(Screen.Stream.ERR, Message.of("{0}\n", message));
                     return FAILED;
                 }
-                if (turn == Turn.LEAVE) {
+                if (turn == InputResult.LEAVE) {
                     return 0;
                 }
             }

@@ -42,7 +42,7 @@ final class PretendDesk implements Conversation {
     }
 
     @Override
-    public Optional<String> offered() {
+    public Optional<String> suggestedInput() {
         return Optional.of(offered).filter(text -> !text.isEmpty());
     }
 
@@ -59,28 +59,28 @@ final class PretendDesk implements Conversation {
     }
 
     @Override
-    public Turn submitAll(String text) {
+    public InputResult submitAll(String text) {
         return submit(text);
     }
 
     @Override
-    public Turn submit(String input) {
+    public InputResult submit(String input) {
         submitted.add(input);
         offered = "";
         String[] words = input.split(" ", 2);
         switch (words[0]) {
             case "/exit" -> {
-                return Turn.LEAVE;
+                return InputResult.LEAVE;
             }
             case "/fail" -> {
                 screen.show(Page.of(Span.bad("✗ "), Span.plain("as asked")));
-                return Turn.FAILED;
+                return InputResult.FAILED;
             }
             case "/offer" -> offered = words[1];
             case "/role" -> role = words[1];
             default -> act(words);
         }
-        return Turn.DONE;
+        return InputResult.DONE;
     }
 
     private void act(String[] words) {

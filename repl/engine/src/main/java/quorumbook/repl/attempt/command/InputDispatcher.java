@@ -27,7 +27,7 @@ import quorumbook.repl.input.ShellAssignment;
 import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ShellLines;
 import quorumbook.repl.input.ZkFileLine;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.InputRunner;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -79,38 +79,38 @@ public final class InputDispatcher implements InputRunner {
     }
 
     /** Runs the text's inputs in order, and stops after an interrupt. Returns {@code FAILED} if any input failed. */
-    public Turn submitAll(String text) {
+    public InputResult submitAll(String text) {
         return submitEach(text, this::submit);
     }
 
     /** Like {@link #submitAll}, for a caller that inspects each input before it {@linkplain #submit submits} it. */
-    public Turn submitEach(String text, Function<String, Turn> submit) {
+    public InputResult submitEach(String text, Function<String, InputResult> submit) {
         List<String> inputs = inputs(text);
         int interruptsBefore = interrupts.get();
-        Turn turn = Turn.DONE;
+        InputResult turn = InputResult.DONE;
         for (String input : inputs) {
             if (interrupts.get() != interruptsBefore) {
                 return showFailure(Span.warning("The lines after that were not run."));
             }
-            Turn each = submit.apply(input);
-            if (each == Turn.LEAVE) {
+            InputResult each = submit.apply(input);
+            if (each == InputResult.LEAVE) {
                 return each;
             }
-            turn = each == Turn.FAILED ? each : turn;
+            turn = each == InputResult.FAILED ? each : turn;
         }
         return turn;
     }
 
     @Override
-    public Turn submit(String input) {
+    public InputResult submit(String input) {
         if (input.isBlank()) {
-            return Turn.DONE;
+            return InputResult.DONE;
         }
         AttemptSession session = commands.session();
         busyThread = Optional.of(Thread.currentThread());
         try {
-            Turn turn = dispatchOrExplain(session, input.strip());
-            if (turn == Turn.FAILED) {
+            InputResult turn = dispatchOrExplain(session, input.strip());
+            if (turn == InputResult.FAILED) {
                 session.typedLines().addFact(new Fact.Failed());
             }
             return turn;
@@ -121,7 +121,7 @@ public final class InputDispatcher implements InputRunner {
         }
     }
 
-    private Turn dispatchOrExplain(AttemptSession session, String input) {
+    private InputResult dispatchOrExplain(AttemptSession session, String input) {
         int interruptsBefore = interrupts.get();
         try {
             return dispatch(session, input);
@@ -158,7 +158,7 @@ public final class InputDispatcher implements InputRunner {
         }
     }
 
-    private Turn dispatch(AttemptSession session, String input) throws Exception {
+    private InputResult dispatch(AttemptSession session, String input) throws Exception {
         session.interpreters().beginInput();
         if (guardsPredictions(session) && Language.of(input) != Language.COMMAND) {
             predictions.confirm(session, session.lab().questionsDueBefore(session.given(), input));
@@ -175,13 +175,13 @@ public final class InputDispatcher implements InputRunner {
             }
             case ZK_SERVER ->
                 ZkFileLine.matches(input) ? tools.runZkFileCommand(input) : runZkServerScript(session, input);
-            case ZK -> tools.runZk(input) ? Turn.DONE : explainErrors(session, Turn.FAILED);
+            case ZK -> tools.runZk(input) ? InputResult.DONE : explainErrors(session, InputResult.FAILED);
             case KAFKA -> runKafkaTool(session, tools, input);
             case JAVA -> explainErrors(session, runJavaOrShell(session, input));
         };
     }
 
-    private Turn runKafkaTool(AttemptSession session, ToolLines tools, String input) throws Exception {
+    private InputResult runKafkaTool(AttemptSession session, ToolLines tools, String input) throws Exception {
         Optional<String> refusal = session.attemptIfReady()
                 .filter(any -> !commands.isSubmission())
                 .flatMap(attempt -> attempt.lab().reasonToRefuseTool(attempt.bench(), input));
@@ -199,7 +199,7 @@ public final class InputDispatcher implements InputRunner {
     }
 
     /** Explains the errors that the input has printed. Not in a submission, which cannot use the suggested {@code /search}. */
-    private Turn explainErrors(AttemptSession session, Turn turn) {
+    private InputResult explainErrors(AttemptSession session, InputResult turn) {
         String errors = session.interpreters().takeErrors();
         if (!errors.isBlank() && !commands.isSubmission()) {
             ErrorExplanations.show(session, errors);
@@ -207,13 +207,13 @@ public final class InputDispatcher implements InputRunner {
         return turn;
     }
 
-    private Turn showFailure(Span message) {
+    private InputResult showFailure(Span message) {
         commands.session().screen().show(Page.of(message));
-        return Turn.FAILED;
+        return InputResult.FAILED;
     }
 
     /** Runs a Kafka tool or Java, and returns when all brokers have received its changes. */
-    private static Turn runClient(AttemptSession session, Callable<Boolean> client) throws Exception {
+    private static InputResult runClient(AttemptSession session, Callable<Boolean> client) throws Exception {
         int linesBefore = session.typedLines().all().size();
         boolean succeeded = client.call();
         if (session.attemptIfReady().isPresent()) {
@@ -224,10 +224,10 @@ public final class InputDispatcher implements InputRunner {
                 session.typedLines().addFact(new Fact.AfterSettling());
             }
         }
-        return succeeded ? Turn.DONE : Turn.FAILED;
+        return succeeded ? InputResult.DONE : InputResult.FAILED;
     }
 
-    private Turn runCommand(AttemptSession session, String input) throws Exception {
+    private InputResult runCommand(AttemptSession session, String input) throws Exception {
         CommandArguments commandArguments = new CommandArguments(input.substring(1));
         Command command = Command.find(commandArguments.first())
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -277,8 +277,8 @@ public final class InputDispatcher implements InputRunner {
         }
     }
 
-    private Turn runAll(Reply.Scripts scripts) throws Exception {
-        Turn turn = Turn.DONE;
+    private InputResult runAll(Reply.Scripts scripts) throws Exception {
+        InputResult turn = InputResult.DONE;
         Optional<String> next = scripts.next();
         while (next.isPresent()) {
             Optional<CompletableFuture<?>> stop = scripts.stopAfter()
@@ -303,12 +303,12 @@ public final class InputDispatcher implements InputRunner {
             scripts.ended(turn);
             // The script's last input has cleared busyThread, but the wait for the next script must be interruptible.
             busyThread = Optional.of(Thread.currentThread());
-            next = turn == Turn.LEAVE ? Optional.empty() : scripts.next();
+            next = turn == InputResult.LEAVE ? Optional.empty() : scripts.next();
         }
         return turn;
     }
 
-    private Turn runJavaOrShell(AttemptSession session, String input) throws Exception {
+    private InputResult runJavaOrShell(AttemptSession session, String input) throws Exception {
         Optional<String> job = backgroundCall(input);
         if (job.isPresent()) {
             return startJob(session, job.get());
@@ -318,7 +318,7 @@ public final class InputDispatcher implements InputRunner {
         if (assignment.isPresent()) {
             // The assigned variable may belong to a program that is not loaded yet.
             if (!session.prepareFor(input)) {
-                return Turn.FAILED;
+                return InputResult.FAILED;
             }
             if (!assignment.get().isJava(Variables.typesByName(session))) {
                 return runShellEquivalent(
@@ -333,7 +333,7 @@ public final class InputDispatcher implements InputRunner {
     }
 
     /** Starts the Java as a job. If that is not possible, the Java is not run in the foreground, because it might never end. */
-    private Turn startJob(AttemptSession session, String java) throws InterruptedException {
+    private InputResult startJob(AttemptSession session, String java) throws InterruptedException {
         if (!isTypedInProgrammingExercise()) {
             return showFailure(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
         }
@@ -346,7 +346,8 @@ public final class InputDispatcher implements InputRunner {
         return reply.turn();
     }
 
-    private Turn runShellEquivalent(AttemptSession session, ShellLines.Translation translation) throws Exception {
+    private InputResult runShellEquivalent(AttemptSession session, ShellLines.Translation translation)
+            throws Exception {
         if (translation.equivalent().isEmpty()) {
             return showFailure(Span.bad(translation.message()));
         }
@@ -356,7 +357,7 @@ public final class InputDispatcher implements InputRunner {
         return dispatch(session, translation.equivalent().get());
     }
 
-    private Turn runZkServerScript(AttemptSession session, String input) throws InterruptedException {
+    private InputResult runZkServerScript(AttemptSession session, String input) throws InterruptedException {
         new ZkServerScript(session, (command, server) -> {
                     try {
                         run(session, command, "/" + command.word() + " " + server);
@@ -368,7 +369,7 @@ public final class InputDispatcher implements InputRunner {
                 })
                 .run(input);
         commands.afterClusterCommand();
-        return Turn.DONE;
+        return InputResult.DONE;
     }
 
     private boolean runJava(AttemptSession session, String input) throws Exception {

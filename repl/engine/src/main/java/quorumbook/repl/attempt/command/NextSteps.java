@@ -19,7 +19,7 @@ public record NextSteps(boolean needsReset, boolean hasNextButton) {
         boolean needsReset = session.attemptIfReady()
                 .flatMap(attempt -> ResetReasons.of(attempt, Optional.empty()))
                 .isPresent();
-        return new NextSteps(needsReset, session.screen().isInPage());
+        return new NextSteps(needsReset, session.screen().isInputFromLivePage());
     }
 
     Span afterFailure(Report report) {

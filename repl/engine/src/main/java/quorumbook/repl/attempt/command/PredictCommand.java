@@ -100,7 +100,7 @@ public final class PredictCommand implements CommandHandler<AttemptSession> {
                     .ifPresent(choices -> page.line(Span.plain(Message.of("The possible answers are {0}.", choices))));
         }
         // The live page has an input field for the answer, so it needs no command.
-        String command = session.screen().isInPage() ? "" : "/predict " + question + " ";
+        String command = session.screen().isInputFromLivePage() ? "" : "/predict " + question + " ";
         session.lab()
                 .exampleAnswer(session.given(), question)
                 .ifPresent(

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** The result of a command: a page to show, an outcome (done, failed or exit), and optionally scripts to run as if they were typed. */
-public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
+public record Reply(Page page, InputResult turn, Optional<Scripts> scripts) {
     /** A sequence of scripts. Each script is requested when the previous script has ended. */
     @FunctionalInterface
     public interface Scripts {
@@ -32,10 +32,10 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
         /** Called before {@link #ended} if the current script was stopped. Its last input may still have succeeded. */
         default void interrupted() {}
 
-        default void ended(Turn turn) throws Exception {}
+        default void ended(InputResult turn) throws Exception {}
 
         /** Wraps the execution of each input of a script. It is not called for the inputs that remain after Ctrl-C. */
-        default Turn around(String input, Supplier<Turn> run) {
+        default InputResult around(String input, Supplier<InputResult> run) {
             return run.get();
         }
     }
@@ -46,11 +46,11 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     }
 
     public static Reply done(Page page) {
-        return new Reply(page, Turn.DONE, Optional.empty());
+        return new Reply(page, InputResult.DONE, Optional.empty());
     }
 
     public static Reply failed(Page page) {
-        return new Reply(page, Turn.FAILED, Optional.empty());
+        return new Reply(page, InputResult.FAILED, Optional.empty());
     }
 
     /** A failure whose message says, in one or two sentences, why the command cannot run and what to do next. */
@@ -59,7 +59,7 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     }
 
     public static Reply leave(Page page) {
-        return new Reply(page, Turn.LEAVE, Optional.empty());
+        return new Reply(page, InputResult.LEAVE, Optional.empty());
     }
 
     /** A reply that runs the script. The script's outcome becomes the command's outcome. */
@@ -68,7 +68,8 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
     }
 
     /** @param around see {@link Scripts#around} */
-    public static Reply run(String script, BiFunction<String, Supplier<Turn>, Turn> around, EndAction atEnd) {
+    public static Reply run(
+            String script, BiFunction<String, Supplier<InputResult>, InputResult> around, EndAction atEnd) {
         Iterator<String> remainingScripts = List.of(script).iterator();
         return runAll(new Scripts() {
             @Override
@@ -77,12 +78,12 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
             }
 
             @Override
-            public Turn around(String input, Supplier<Turn> run) {
+            public InputResult around(String input, Supplier<InputResult> run) {
                 return around.apply(input, run);
             }
 
             @Override
-            public void ended(Turn turn) throws Exception {
+            public void ended(InputResult turn) throws Exception {
                 atEnd.run();
             }
         });
@@ -90,6 +91,6 @@ public record Reply(Page page, Turn turn, Optional<Scripts> scripts) {
 
     /** A reply that runs the scripts. The last script's outcome becomes the command's outcome. */
     public static Reply runAll(Scripts scripts) {
-        return new Reply(Page.empty(), Turn.DONE, Optional.of(scripts));
+        return new Reply(Page.empty(), InputResult.DONE, Optional.of(scripts));
     }
 }

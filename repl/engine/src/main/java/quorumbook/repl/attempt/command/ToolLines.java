@@ -9,14 +9,14 @@ import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellWords;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
 /** Runs a line of ZooKeeper's shell or of a tool, and records it if it can affect a verdict. */
 record ToolLines(AttemptSession session, boolean isSubmission) {
     /** Runs an input that writes a file. It is not recorded, because a tool's line is recorded with the content of its input file. */
-    Turn writeFile(String input) throws InterruptedException {
+    InputResult writeFile(String input) throws InterruptedException {
         Pipeline line = parse(input);
         String text = String.join("\n", line.input().orElseThrow());
         boolean hasQuotedDelimiter = input.matches("(?s)[^<]*<<-?\\s*['\"].*");
@@ -30,22 +30,22 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         session.screen()
                 .show(Page.of(Span.faint(
                         Message.of("Wrote {0}.", line.outputFile().orElseThrow().name()))));
-        return Turn.DONE;
+        return InputResult.DONE;
     }
 
-    Turn printFiles(String input) throws InterruptedException {
+    InputResult printFiles(String input) throws InterruptedException {
         Pipeline line = parse(input);
         List<String> words = ShellWords.of(line.command());
         session.interpreters().tools().print(line, () -> new Cat(session).lines(words.subList(1, words.size())));
-        return Turn.DONE;
+        return InputResult.DONE;
     }
 
     /** Runs a command on ZooKeeper's data files. The command is recorded for the submission only if it changes a file. */
-    Turn runZkFileCommand(String input) throws InterruptedException {
+    InputResult runZkFileCommand(String input) throws InterruptedException {
         session.attempt();
         Pipeline line = parse(input);
         session.interpreters().tools().runZkFileCommand(line, () -> session.recordInput(line.command()));
-        return Turn.DONE;
+        return InputResult.DONE;
     }
 
     boolean runZk(String input) throws InterruptedException {

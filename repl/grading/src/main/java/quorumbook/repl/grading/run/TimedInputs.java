@@ -15,7 +15,7 @@ import quorumbook.labs.Patience;
 import quorumbook.repl.attempt.EndMarks;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.RecordedInput;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.InputRunner;
 
 /**
@@ -61,12 +61,12 @@ final class TimedInputs {
                 if (!begin(++number)) {
                     return;
                 }
-                Turn turn = runInput(number, input, each);
-                if (turn == Turn.LEAVE) {
+                InputResult turn = runInput(number, input, each);
+                if (turn == InputResult.LEAVE) {
                     return;
                 }
                 boolean failedAtPrompt = input.has(Fact.Failed.class) || input.has(Fact.Stopped.class);
-                if (turn == Turn.FAILED && !failedAtPrompt) {
+                if (turn == InputResult.FAILED && !failedAtPrompt) {
                     recordFailure(number, input.text());
                 }
             }
@@ -75,7 +75,7 @@ final class TimedInputs {
         }
     }
 
-    private Turn runInput(int number, RecordedInput typed, Duration limit) {
+    private InputResult runInput(int number, RecordedInput typed, Duration limit) {
         String input = typed.text();
         Optional<Duration> asTyped = typed.facts(Fact.Stopped.class)
                 .map(stop -> Collections.min(List.of(stop.runTime(), limit)))

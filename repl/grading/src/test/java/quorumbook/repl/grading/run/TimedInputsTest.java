@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.Patience;
 import quorumbook.labs.await.Pace;
 import quorumbook.repl.input.InputReader;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.InputRunner;
 
 class TimedInputsTest {
@@ -227,7 +227,7 @@ class TimedInputsTest {
         private boolean interrupted;
 
         @Override
-        public Turn submit(String input) {
+        public InputResult submit(String input) {
             if (input.startsWith("hang")) {
                 clock.advanceUntil(() -> interrupted);
                 done.add("hang, stopped");
@@ -240,7 +240,7 @@ class TimedInputsTest {
                 done.add(input);
             }
             after.run();
-            return input.equals("wrong") ? Turn.FAILED : Turn.DONE;
+            return input.equals("wrong") ? InputResult.FAILED : InputResult.DONE;
         }
 
         @Override

@@ -20,7 +20,7 @@ import quorumbook.repl.attempt.SessionListener;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.proof.MachineNames;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.AttemptResources;
@@ -93,7 +93,7 @@ public final class ExampleRecorder implements AutoCloseable {
         screen.take(List.of());
         for (Block.Run run : data.lesson().runs()) {
             String input = run.filledWith(session.given().values()).source().strip();
-            if (type(input, dispatcher, session) == Turn.FAILED) {
+            if (type(input, dispatcher, session) == InputResult.FAILED) {
                 failed.add(input);
             }
             List<Block> blocks = data.lesson().blocks();
@@ -126,7 +126,7 @@ public final class ExampleRecorder implements AutoCloseable {
         RunSampler sampler = RunSampler.start(session);
         for (String input : dispatcher.inputs(script)) {
             screen.take(List.of());
-            if (type(input, dispatcher, session) == Turn.FAILED) {
+            if (type(input, dispatcher, session) == InputResult.FAILED) {
                 throw new ClusterException("The demo's input '%s' failed: %s"
                         .formatted(input, screen.take(List.of()).values()));
             }
@@ -135,11 +135,11 @@ public final class ExampleRecorder implements AutoCloseable {
         return sampler.history();
     }
 
-    private static Turn type(String input, InputDispatcher dispatcher, AttemptSession session) {
+    private static InputResult type(String input, InputDispatcher dispatcher, AttemptSession session) {
         CompletableFuture<Void> timeout = CompletableFuture.runAsync(
                 dispatcher::interrupt, CompletableFuture.delayedExecutor(INPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         Instant deadline = Instant.now().plus(INPUT_TIMEOUT);
-        Turn turn = dispatcher.submitAll(input);
+        InputResult turn = dispatcher.submitAll(input);
         timeout.cancel(false);
         if (Instant.now().isAfter(deadline)) {
             throw new ClusterException("'%s' did not end within %d s.".formatted(input, INPUT_TIMEOUT.toSeconds()));

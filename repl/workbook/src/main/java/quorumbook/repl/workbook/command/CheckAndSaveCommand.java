@@ -93,7 +93,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             Page offer = FailureOffer.make(workbook, BrowserLauncher.hasDesktop());
             return new Reply(reply.page().then(offer), reply.turn(), reply.scripts());
         }
-        if (workbook.screen().isInPage()) {
+        if (workbook.screen().isInputFromLivePage()) {
             // The live page has buttons for the next actions after a pass, so no hint is needed.
             return Reply.done(reply.page());
         }

@@ -98,7 +98,7 @@ final class EditCommand implements CommandHandler<Workbook> {
             case STILL_OPEN -> {
                 workbook.lesson().offer().set(workbook.lesson().offer().checkCommand());
                 yield Reply.done(
-                        workbook.screen().isInPage()
+                        workbook.screen().isInputFromLivePage()
                                 ? Page.of(Span.plain("The editor saves your program as you type. /check tests it."))
                                 : Page.of(
                                         Span.plain(

@@ -26,12 +26,12 @@ final class FailureOffer {
         if (failure.isEmpty()) {
             return Page.empty();
         }
-        if (hasDesktop && !workbook.screen().isInPage()) {
+        if (hasDesktop && !workbook.screen().isInputFromLivePage()) {
             workbook.lesson().offer().set(COMMAND);
             return Page.of(Span.strong("Press Enter to step through the failing case in your browser."));
         }
         workbook.openProgram().ifPresent(any -> workbook.lesson().offer().set("/edit"));
-        if (workbook.screen().isInPage()) {
+        if (workbook.screen().isInputFromLivePage()) {
             return Page.empty();
         }
         try {

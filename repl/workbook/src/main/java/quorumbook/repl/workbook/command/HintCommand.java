@@ -59,7 +59,7 @@ final class HintCommand implements CommandHandler<Workbook> {
         hintsShown.put(key, index + 1);
         workbook.lesson().note("hint", check.get() + " " + (index + 1));
         workbook.classroom().progress().hinted(workbook.lesson().id());
-        String heading = workbook.screen().isInPage()
+        String heading = workbook.screen().isInputFromLivePage()
                 ? Message.of("hint {0} of {1}", index + 1, hints.size())
                 : Message.of("hint {0} of {1}, {2}", index + 1, hints.size(), check.get());
         return Reply.done(Page.builder()

@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.attempt.command.PredictCommand;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Span;
@@ -51,7 +51,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     @Override
-    public Optional<String> offered() {
+    public Optional<String> suggestedInput() {
         return workbook.playground().isPresent()
                 ? Optional.empty()
                 : workbook.lesson().offer().line();
@@ -105,7 +105,7 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     private Optional<String> offeredQuestion() {
-        return offered()
+        return suggestedInput()
                 .filter(offer ->
                         Conversation.needsMore(offer) && workbook.screen().isAttended())
                 .map(offer -> new CommandArguments(offer).rest());
@@ -117,20 +117,20 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     @Override
-    public Turn submitAll(String text) {
+    public InputResult submitAll(String text) {
         return commands.web().around(text, () -> runText(text));
     }
 
-    private Turn runText(String text) {
+    private InputResult runText(String text) {
         if (text.indexOf('\uFFFD') >= 0) {
             workbook.screen().show(Page.of(Span.bad(UNDECODABLE)));
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
         Optional<String> answer = answer(text);
         Optional<Page> advice = answer.isPresent() ? Optional.empty() : advice(text);
         if (advice.isPresent()) {
             workbook.screen().show(advice.get());
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
         Optional<String> command = commandAfterUnfinished(text);
         if (command.isPresent()) {
@@ -143,12 +143,12 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     @Override
-    public Turn submit(String input) {
+    public InputResult submit(String input) {
         return commands.web().around(input, () -> runAndAdvanceOffer(input, this::runInput));
     }
 
     /** Runs an input that was entered directly. The lines of a file that a command runs do not pass through this method. */
-    private Turn runInput(String input) {
+    private InputResult runInput(String input) {
         Optional<Command> named = Command.ofInput(input);
         if (named.isEmpty()) {
             return dispatcher.submit(input);
@@ -164,27 +164,27 @@ public final class PromptConversation implements Conversation, AutoCloseable {
                 : Optional.empty();
         if (refusal.isPresent()) {
             workbook.screen().show(Page.of(Span.bad(refusal.get())));
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
         String expanded = Shorthand.expand(command, line, workbook.session());
         Optional<String> meant = JobOrServer.choose(command, arguments, expanded, workbook.session());
         if (meant.isEmpty()) {
             workbook.screen().show(Page.of(Span.plain("Nothing was stopped.")));
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
         return meant.get().equals(expanded) ? dispatcher.submit(expanded) : dispatcher.submitAll(meant.get());
     }
 
-    private Turn runAndAdvanceOffer(String text, Function<String, Turn> run) {
+    private InputResult runAndAdvanceOffer(String text, Function<String, InputResult> run) {
         OpenLesson lesson = workbook.lesson();
         lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();
-        Turn turn = run.apply(text);
+        InputResult turn = run.apply(text);
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);
         // Do not advance past an example that failed because the servers were not ready, so it is offered again.
         boolean wasReady = session.hasLab() ? session.attemptIfReady().isPresent() : session.isStarted();
-        if (session.equals(lesson.session()) && (turn == Turn.DONE || wasReady)) {
+        if (session.equals(lesson.session()) && (turn == InputResult.DONE || wasReady)) {
             lesson.reading().entered(text.strip());
         }
         return turn;

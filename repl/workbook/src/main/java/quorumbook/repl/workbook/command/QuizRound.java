@@ -130,7 +130,7 @@ final class QuizRound {
         if (recorded.isPresent()) {
             String title = Message.of("How a solution with the mistake in this question failed on real servers");
             Page run = Verdicts.claims(recorded.get());
-            return workbook.screen().isInPage()
+            return workbook.screen().isInputFromLivePage()
                     ? new Page(List.of(new Part.Folded(title, run.translatedText(), "")))
                     : Page.builder().gap().line(Span.title(title)).page(run).build();
         }

@@ -12,7 +12,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.input.InputReader;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
@@ -86,9 +86,9 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         }
 
         @Override
-        public void ended(Turn turn) {
+        public void ended(InputResult turn) {
             workbook.screen().unmute();
-            failed += turn == Turn.FAILED && stopAfter().isEmpty() ? 1 : 0;
+            failed += turn == InputResult.FAILED && stopAfter().isEmpty() ? 1 : 0;
             done++;
         }
 

@@ -81,7 +81,7 @@ final class SavedProgram {
         lesson.session().forgetReport();
         lesson.offer().set("/edit");
         Screen screen = lesson.session().screen();
-        if (screen.isInPage()) {
+        if (screen.isInputFromLivePage()) {
             screen.edit(program.file().path(), errors.get(0).line(), List.of());
             return Page.of(Span.bad("Your program cannot be checked yet. Its errors are listed below the editor."));
         }
@@ -93,7 +93,7 @@ final class SavedProgram {
     Page errorsBeforeRun() {
         List<CompileProblem> errors = program.errors(source);
         Screen screen = lesson.session().screen();
-        if (!errors.isEmpty() && screen.isInPage()) {
+        if (!errors.isEmpty() && screen.isInputFromLivePage()) {
             screen.edit(program.file().path(), errors.get(0).line(), List.of());
         }
         return errors.isEmpty() ? Page.empty() : CompileErrors.page(errors);

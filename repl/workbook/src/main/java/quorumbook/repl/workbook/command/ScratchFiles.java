@@ -18,7 +18,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
@@ -69,8 +69,8 @@ final class ScratchFiles {
         return Reply.run(
                 text,
                 (input, run) -> {
-                    Turn turn = run.get();
-                    if (turn == Turn.DONE) {
+                    InputResult turn = run.get();
+                    if (turn == InputResult.DONE) {
                         succeeded.add(input.strip());
                     }
                     return turn;

@@ -20,7 +20,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.engine.snippet.LearnerJava;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -130,16 +130,16 @@ final class TryRun implements Reply.Scripts {
     }
 
     @Override
-    public Turn around(String input, Supplier<Turn> run) {
+    public InputResult around(String input, Supplier<InputResult> run) {
         if (hasFailed && !isStartingServers) {
-            return Turn.FAILED;
+            return InputResult.FAILED;
         }
         // Do not scan the echo of the input, because it may itself contain the expected text.
-        screen.setReader(Optional.empty());
+        screen.setTextListener(Optional.empty());
         screen.show(Page.builder().verbatim(Tone.CODE, input).build());
-        screen.setReader(output.map(each -> each));
-        hasFailed |= run.get() == Turn.FAILED;
-        return hasFailed ? Turn.FAILED : Turn.DONE;
+        screen.setTextListener(output.map(each -> each));
+        hasFailed |= run.get() == InputResult.FAILED;
+        return hasFailed ? InputResult.FAILED : InputResult.DONE;
     }
 
     @Override
@@ -154,7 +154,7 @@ final class TryRun implements Reply.Scripts {
                 awaitJobs(step);
             }
         } finally {
-            screen.setReader(Optional.empty());
+            screen.setTextListener(Optional.empty());
         }
         if (step.failingLine().isPresent()) {
             showException(step.failingLine().getAsInt());
@@ -184,7 +184,7 @@ final class TryRun implements Reply.Scripts {
 
     private void showException(int line) {
         screen.show(Page.of(Span.warning(Message.of("Your program has thrown an exception in line {0}.", line))));
-        if (screen.isInPage()) {
+        if (screen.isInputFromLivePage()) {
             screen.edit(program.file().path(), line, List.of());
         }
     }

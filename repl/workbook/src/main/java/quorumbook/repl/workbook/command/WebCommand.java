@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.Span;
@@ -43,7 +43,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     }
 
     /** Runs entered text and copies its output to the live page. Commands from the page cannot run until all of the text has run. */
-    Turn around(String text, Supplier<Turn> run) {
+    InputResult around(String text, Supplier<InputResult> run) {
         pageCommands.inputStarted(text.strip());
         try {
             return page.isPresent() ? page.get().recording(text, run) : run.get();
@@ -81,7 +81,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
         }
         boolean opening = mayOpen
                 && workbook.screen().isAttended()
-                && !workbook.screen().isInPage()
+                && !workbook.screen().isInputFromLivePage()
                 && page.get().openInBrowser();
         Span ofWorkbook =
                 Span.plain(opening ? "Opening the workbook in the browser:" : "Open the workbook in a browser:");

@@ -47,7 +47,7 @@ public record CourseState(
         LessonId open = workbook.lesson().id();
         return new CourseState(
                 conversation
-                        .offered()
+                        .suggestedInput()
                         .map(line -> inPage(line, workbook.lesson()))
                         .orElse(""),
                 new Contents(links, open, marks),

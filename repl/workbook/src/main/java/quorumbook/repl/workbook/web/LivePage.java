@@ -23,7 +23,7 @@ import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.net.http.WebServer;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.figure.FigureView;
@@ -109,7 +109,7 @@ public final class LivePage implements AutoCloseable {
     }
 
     /** Runs what was entered at the prompt, and adds it to the transcript. */
-    public Turn recording(String input, Supplier<Turn> run) {
+    public InputResult recording(String input, Supplier<InputResult> run) {
         try {
             return prompt.record(input.strip(), run);
         } finally {

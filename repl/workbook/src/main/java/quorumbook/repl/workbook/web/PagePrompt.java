@@ -12,7 +12,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.Conversation;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.RemoteCommands;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
@@ -56,15 +56,15 @@ final class PagePrompt {
         clicked = Optional.of(new Clicked(text.strip(), LessonView.block(workbook, slot)));
     }
 
-    Turn record(String text, Supplier<Turn> run) {
+    InputResult record(String text, Supplier<InputResult> run) {
         Transcript.State state = Transcript.State.DONE;
         lock.lock();
         try {
             AttemptSession session = workbook.session();
             int savedBefore = session.typedLines().all().size();
-            Turn result = runAsEntry(text, run);
+            InputResult result = runAsEntry(text, run);
             boolean wasSaved = session.typedLines().all().size() != savedBefore;
-            if (result == Turn.FAILED && isWorthCorrecting(text, wasSaved)) {
+            if (result == InputResult.FAILED && isWorthCorrecting(text, wasSaved)) {
                 state = Transcript.State.REFUSED;
             }
             course = CourseState.of(workbook, conversation, links);
@@ -75,7 +75,7 @@ final class PagePrompt {
         }
     }
 
-    private Turn runAsEntry(String text, Supplier<Turn> run) {
+    private InputResult runAsEntry(String text, Supplier<InputResult> run) {
         Optional<Block> block = clicked.filter(click -> click.text().equals(text))
                 .map(Clicked::block)
                 .orElseGet(() -> LessonView.blockFor(workbook, text));
@@ -88,8 +88,8 @@ final class PagePrompt {
         nextTurn();
 
         AttemptSession session = workbook.session();
-        boolean clears = text.equals("clear") && workbook.screen().isInPage();
-        Turn result = clears ? Turn.DONE : run.get();
+        boolean clears = text.equals("clear") && workbook.screen().isInputFromLivePage();
+        InputResult result = clears ? InputResult.DONE : run.get();
 
         if (clears || !workbook.session().equals(session)) {
             transcript.beginSection();
@@ -105,7 +105,7 @@ final class PagePrompt {
         if (wasRestarted) {
             transcript.clearSlots();
         }
-        if (result == Turn.DONE
+        if (result == InputResult.DONE
                 && block.orElse(null) instanceof Block.Run example
                 && !example.source().strip().equals(text)) {
             // The learner has run an edited version of the example, so the original example is not suggested again.
@@ -128,7 +128,7 @@ final class PagePrompt {
 
     /** Applies the function to the conversation. Empty if an input is running. */
     <T> Optional<T> ifIdle(Function<Conversation, T> question) throws InterruptedException {
-        while (!lock.tryLock(RemoteCommands.POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (!lock.tryLock(RemoteCommands.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             if (transcript.activity().isPresent()) {
                 return Optional.empty();
             }

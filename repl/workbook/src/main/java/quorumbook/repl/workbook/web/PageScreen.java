@@ -29,17 +29,17 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private static final Pattern JOB_NUMBER = Pattern.compile("\\[\\d+] ");
 
     @Override
-    public void shown(Page page) {
+    public void onPage(Page page) {
         // Skip the reply to the /web command that opened this page, which contains only the page's address.
         boolean isOpeningPage =
-                commands.running().isPresent() && transcript.activity().isEmpty();
+                commands.runningInput().isPresent() && transcript.activity().isEmpty();
         if (!isOpeningPage) {
             transcript.show(lines(withoutLessonText(page.parts())));
         }
     }
 
     @Override
-    public void missed(Page page) {
+    public void onMissedNotice(Page page) {
         transcript.add(lines(withoutLessonText(page.parts())));
     }
 
@@ -47,7 +47,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     private List<Part> withoutLessonText(List<Part> parts) {
         boolean hasLessonText = parts.stream().anyMatch(Part.Markdown.class::isInstance)
                 && parts.containsAll(workbook.lesson().reading().page().parts());
-        boolean wasAskedFor = commands.running().flatMap(Command::ofInput).equals(Optional.of(Command.TASK));
+        boolean wasAskedFor = commands.runningInput().flatMap(Command::ofInput).equals(Optional.of(Command.TASK));
         if (!hasLessonText || wasAskedFor) {
             return parts;
         }
@@ -58,7 +58,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     }
 
     @Override
-    public void happened(Page page) {
+    public void onEvent(Page page) {
         transcript.add(lines(page.parts()), isOfJob(page.plainText()));
     }
 
@@ -72,7 +72,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     }
 
     @Override
-    public void replaced(Page page) {
+    public void onPageReplaced(Page page) {
         transcript.replace(lines(page.parts()));
     }
 
@@ -129,7 +129,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     /** The labels that replace question ids in the output of a check or prediction. Other output keeps the ids, for typing answers. */
     private QuestionNames questionNames() {
-        String input = commands.running().orElse("");
+        String input = commands.runningInput().orElse("");
         boolean isCheck = Command.ofInput(input).equals(Optional.of(Command.CHECK));
         if (!isCheck && !input.startsWith("/predict ")) {
             return QuestionNames.NONE;
@@ -158,7 +158,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     }
 
     @Override
-    public void streamed(Screen.Stream stream, String text) {
+    public void onStreamedText(Screen.Stream stream, String text) {
         transcript.print(
                 stream == Screen.Stream.ERR ? TextStyle.BAD : TextStyle.PLAIN,
                 Translator.current().value(text),
@@ -171,12 +171,12 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     }
 
     @Override
-    public void asking(boolean forYesOrNo) {
+    public void onQuestion(boolean forYesOrNo) {
         transcript.asking(forYesOrNo);
     }
 
     @Override
-    public void answered(String prompt, String answer) {
+    public void onAnswer(String prompt, String answer) {
         // A quiz answer is not echoed, because the option cards show it.
         if (!transcript.isInQuiz()) {
             transcript.print(TextStyle.FAINT, prompt + answer + "\n", false);

@@ -122,7 +122,7 @@ final class PromptRoutes {
                     List<Suggestion> found =
                             text.startsWith("(", cursor - 1) ? List.of() : conversation.complete(text, cursor);
                     if (found.isEmpty()) {
-                        conversation.explain(text, cursor).ifPresent(screen::happened);
+                        conversation.explain(text, cursor).ifPresent(screen::onEvent);
                     }
                     return found;
                 })
@@ -135,7 +135,7 @@ final class PromptRoutes {
 
     private void stop() throws Refusal {
         prompt.noteStop();
-        if (!commands.stop(HANDOVER_TIMEOUT) && commands.running().isPresent()) {
+        if (!commands.stop(HANDOVER_TIMEOUT) && commands.runningInput().isPresent()) {
             throw new Refusal(HttpStatus.CONFLICT, "This can be stopped only in the terminal.");
         }
     }
@@ -168,7 +168,7 @@ final class PromptRoutes {
     }
 
     private Refusal notRun(String text) {
-        String reason = commands.running()
+        String reason = commands.runningInput()
                 .map(input -> Texts.of(
                         Language.of(input) == Language.KAFKA && input.contains("-consumer ")
                                 ? "The prompt is busy with {0}. A consumer runs until you click Stop. To keep a tool running in the background, end its line with &."

@@ -23,7 +23,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.IdePasses;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Quizzes;
@@ -81,7 +81,7 @@ class AfterAPassTest extends AtThePrompt {
         IdePasses.record(journal(), lock, 7, "//// file Lock.java\nclass Lock {}\n//// end of files\n");
         Path submission = folder.resolve("submission");
 
-        assertThat(dialogue.submit("/submit " + submission)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit " + submission)).isEqualTo(InputResult.FAILED);
 
         assertThat(submission.resolve("zookeeper/lock.jsh")).hasContent("""
                 // zookeeper/lock
@@ -95,7 +95,7 @@ class AfterAPassTest extends AtThePrompt {
         assertThat(submission.resolve(WATCHES + ".jsh")).doesNotExist();
         assertThat(shown.text()).contains("the code that passed was not saved: " + WATCHES, "--replace");
 
-        assertThat(dialogue.submit("/submit --replace " + submission)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/submit --replace " + submission)).isEqualTo(InputResult.DONE);
         assertThat(submission.resolve(WATCHES + ".jsh")).exists();
     }
 
@@ -115,7 +115,7 @@ class AfterAPassTest extends AtThePrompt {
 
     @Test
     void aMisspeltExtendedCheckIsNotTakenForTheOrdinaryOne() {
-        assertThat(dialogue.submit("/check extnded")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/check extnded")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("does not take \"extnded\"");
     }
 
@@ -123,8 +123,8 @@ class AfterAPassTest extends AtThePrompt {
     void anUnsolvedExerciseGivesNothingAway() {
         CapturingScreen shown = start(HOME, 0, "1");
 
-        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/compare one-shot")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/compare one-shot")).isEqualTo(InputResult.FAILED);
         assertThat(shown.text()).doesNotContain("getData");
     }
 
@@ -137,11 +137,11 @@ class AfterAPassTest extends AtThePrompt {
         CapturingScreen shown = start(HOME, 0);
 
         assertThat(workbook.navigator().resume().plainText()).startsWith("You have already solved");
-        assertThat(dialogue.offered()).contains("/next");
+        assertThat(dialogue.suggestedInput()).contains("/next");
 
         dialogue.submit("/goto one-shot");
         assertThat(shown.text()).contains("You have already solved");
-        assertThat(dialogue.offered()).get().isNotEqualTo("/next");
+        assertThat(dialogue.suggestedInput()).get().isNotEqualTo("/next");
     }
 
     @ParameterizedTest
@@ -195,7 +195,7 @@ class AfterAPassTest extends AtThePrompt {
         solve(WATCHES);
         start(HOME, 0, "/exit");
 
-        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(Turn.LEAVE);
+        assertThat(dialogue.submit("/quiz one-shot")).isEqualTo(InputResult.LEAVE);
     }
 
     @Test

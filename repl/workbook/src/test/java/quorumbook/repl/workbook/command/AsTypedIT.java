@@ -9,7 +9,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Workbook;
 
 /** What a person does without typing it: they look at the servers before they go on, and press Ctrl-C. */
@@ -58,7 +58,7 @@ class AsTypedIT extends AtThePrompt {
     @Test
     void whatThePersonStoppedIsToBeStopped() throws Exception {
         workbook.navigator().open(LessonId.of("zookeeper/later-election"));
-        CompletableFuture<Turn> typing =
+        CompletableFuture<InputResult> typing =
                 CompletableFuture.supplyAsync(() -> dialogue.submit("while (true) System.out.println(\"on\");"));
         assertThat(Eventually.holds(PATIENCE, () -> screen.text().contains("on")))
                 .isTrue();

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 @Tag("smoke")
 class CheckCommandIT extends AtThePrompt {
@@ -14,7 +14,7 @@ class CheckCommandIT extends AtThePrompt {
     void aLongCheckSaysWhatItIsAtAndThenWhereAClaimBroke() {
         workbook.navigator().open(LessonId.of("zookeeper/compare-and-set"));
 
-        assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/check")).isEqualTo(InputResult.FAILED);
 
         assertThat(screen.phases()).contains("checking: part 1 of 6, case 1: other clients may write first");
         assertThat(screen.text()).containsPattern("see .*/timeline [0-9]+");
@@ -29,12 +29,12 @@ class CheckCommandIT extends AtThePrompt {
         assertThat(FailureOffer.make(workbook, false).plainText())
                 .contains(workbook.failureFile().toUri().toString());
         assertThat(workbook.failureFile()).content(StandardCharsets.UTF_8).contains("mine");
-        assertThat(dialogue.offered().orElse("")).isNotEqualTo("/web");
+        assertThat(dialogue.suggestedInput().orElse("")).isNotEqualTo("/web");
 
         assertThat(FailureOffer.make(workbook, true).plainText()).startsWith("Press Enter");
         dialogue.submit("/hint");
-        assertThat(dialogue.offered()).contains("/web");
+        assertThat(dialogue.suggestedInput()).contains("/web");
         dialogue.submit("int changed = 1");
-        assertThat(dialogue.offered().orElse("")).isNotEqualTo("/web");
+        assertThat(dialogue.suggestedInput().orElse("")).isNotEqualTo("/web");
     }
 }

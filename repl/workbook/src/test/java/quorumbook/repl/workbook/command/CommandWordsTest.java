@@ -14,7 +14,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
@@ -46,7 +46,7 @@ class CommandWordsTest extends AtThePrompt {
         open("first-watch", attended);
         AttemptSession before = workbook.session();
 
-        assertThat(dialogue.submitAll(line)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submitAll(line)).isEqualTo(InputResult.FAILED);
 
         assertThat(attended.text()).contains(advice);
         assertThat(workbook.session()).isSameAs(before);
@@ -60,7 +60,7 @@ class CommandWordsTest extends AtThePrompt {
         AttemptSession before = workbook.session();
         try (PromptCommands commands = new PromptCommands(workbook, dialogue)) {
             for (Command command : Command.values()) {
-                assertThat(dialogue.submitAll("/" + command.word() + " --help")).isEqualTo(Turn.DONE);
+                assertThat(dialogue.submitAll("/" + command.word() + " --help")).isEqualTo(InputResult.DONE);
                 assertThat(attended.text()).contains(command.description());
                 assertThat(commands.choices(command, new CommandArguments("")))
                         .allSatisfy(
@@ -74,12 +74,12 @@ class CommandWordsTest extends AtThePrompt {
     @Test
     void theOpenExerciseMayBeNamed() {
         open("tree", attended);
-        assertThat(dialogue.submitAll("/answer tree")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submitAll("/answer tree")).isEqualTo(InputResult.DONE);
     }
 
     @Test
     void aScriptMayHaveSurplusWords() {
-        assertThat(dialogue.submit("/progress so far")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/progress so far")).isEqualTo(InputResult.DONE);
     }
 
     @ParameterizedTest
@@ -110,6 +110,6 @@ class CommandWordsTest extends AtThePrompt {
 
         assertThat(workbook.progressSummary().isSolved(LessonId.of("zookeeper/acl")))
                 .isTrue();
-        assertThat(dialogue.submit("/compare acl")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/compare acl")).isEqualTo(InputResult.DONE);
     }
 }

@@ -67,7 +67,7 @@ class CorePathTest extends AtThePrompt {
                         "Still to solve: tree, node-kinds, first-watch, java-client,",
                         "/core off",
                         "/goto containers-and-ttl");
-        assertThat(dialogue.offered()).contains("/progress");
+        assertThat(dialogue.suggestedInput()).contains("/progress");
         dialogue.submit("/progress");
         assertThat(lastPage())
                 .contains("On the core path, you have solved 0 of 17", "zookeeper/tree")

@@ -37,7 +37,7 @@ class FirstHourIT extends AtThePrompt {
     void onlyAnAnswerBeforeTheExperimentGetsATickAndASolvedAttemptStaysSolved() {
         restart();
         outputOf("/goto first-watch\nzk set $play green\n/next\n/next");
-        assertThat(dialogue.offered()).contains("/predict two-sets ");
+        assertThat(dialogue.suggestedInput()).contains("/predict two-sets ");
         assertThat(outputOf("1")).contains("Locked in").doesNotContain("not a prediction");
         outputOf("zk create $play/mine");
         assertThat(outputOf("/predict child-created none")).contains("not a prediction");
@@ -48,7 +48,7 @@ class FirstHourIT extends AtThePrompt {
                 .contains("✓ you predicted the events of two changes", "Solved.")
                 .contains("~ right, but answered after the experiment: you predicted what a data watch")
                 .contains("~ right, but answered after the experiment: you predicted what a child watch");
-        assertThat(dialogue.offered()).contains("/next");
+        assertThat(dialogue.suggestedInput()).contains("/next");
         assertThat(outputOf("zk ls /\n/goto first-steps\n/goto first-watch"))
                 .doesNotContain("still running", "/restore");
     }
@@ -62,11 +62,11 @@ class FirstHourIT extends AtThePrompt {
         assertThat(outputOf("1 +\n/cluster")).contains("were not run", "zk1");
 
         assertThat(restart().lines()).hasSize(2);
-        assertThat(dialogue.offered()).contains("/restore");
+        assertThat(dialogue.suggestedInput()).contains("/restore");
         assertThat(outputOf("/restore"))
                 .contains("have run again (2)", "1 of them failed")
                 .doesNotContain("Created", "not found");
-        assertThat(dialogue.offered()).get().isNotEqualTo("/restore");
+        assertThat(dialogue.suggestedInput()).get().isNotEqualTo("/restore");
         assertThat(outputOf("zk get $root/half")).contains("built");
         assertThat(outputOf("zk set $root/half $pearscount")).contains("no variable $pearscount", "$pearcount?");
     }

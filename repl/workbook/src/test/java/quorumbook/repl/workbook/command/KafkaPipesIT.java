@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 /** Kafka's tools with the shell syntax and the addresses that tutorials use. */
 class KafkaPipesIT extends AtThePrompt {
@@ -16,7 +16,7 @@ class KafkaPipesIT extends AtThePrompt {
         Path in = Files.writeString(folder.resolve("in.txt"), "one\ntwo\n");
         Path out = folder.resolve("out.txt");
 
-        Turn turn = dialogue.submitAll("""
+        InputResult turn = dialogue.submitAll("""
                 ./kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic pears --replication-factor 3
                 kafka-console-producer --topic pears < %s
                 echo three | kafka-console-producer --bootstrap-server 127.0.0.1:9092 --topic pears
@@ -26,7 +26,7 @@ class KafkaPipesIT extends AtThePrompt {
                 /kill $victim
                 """.formatted(in, out));
 
-        assertThat(turn).as(screen.text()).isEqualTo(Turn.DONE);
+        assertThat(turn).as(screen.text()).isEqualTo(InputResult.DONE);
         assertThat(out).hasContent("two\nthree\n");
         assertThat(screen.text()).contains("\n1\n", "kafka3 killed");
         assertThat(workbook.lesson().submission())
@@ -34,7 +34,7 @@ class KafkaPipesIT extends AtThePrompt {
                 .doesNotContain("in.txt");
 
         assertThat(dialogue.submit("kafka-topics --zookeeper localhost:2181 --list"))
-                .isEqualTo(Turn.FAILED);
+                .isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("--bootstrap-server has taken its place");
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.search.LessonSearch;
 import quorumbook.repl.workbook.search.SearchIndex;
 
@@ -27,8 +27,8 @@ class LanguageCommandTest extends AtThePrompt {
         AttemptSession session = workbook.session();
         String english = workbook.lesson().reading().page().plainText();
 
-        assertThat(dialogue.submit("/language 中文")).isEqualTo(Turn.DONE);
-        assertThat(dialogue.submit("/language xx")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/language 中文")).isEqualTo(InputResult.DONE);
+        assertThat(dialogue.submit("/language xx")).isEqualTo(InputResult.FAILED);
         assertThat(Translator.current().language()).isEqualTo("zh");
         dialogue.submit("/language en");
 

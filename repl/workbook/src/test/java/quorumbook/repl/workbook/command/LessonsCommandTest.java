@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
@@ -12,7 +12,7 @@ import quorumbook.repl.page.look.Row;
 
 class LessonsCommandTest extends AtThePrompt {
     private List<String> at80Columns(String command) {
-        assertThat(dialogue.submit(command)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit(command)).isEqualTo(InputResult.DONE);
         return new PageWriter(DisplayMode.plain())
                 .rows(screen.pages().get(screen.pages().size() - 1), 80).stream()
                         .map(Row::text)
@@ -59,7 +59,7 @@ class LessonsCommandTest extends AtThePrompt {
 
     @Test
     void anUnknownTrackGetsTheNamesOfTheTracks() {
-        assertThat(dialogue.submit("/lessons kafak")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/lessons kafak")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text())
                 .contains("There is no track 'kafak'. The tracks are welcome, zookeeper, kafka, closing.");
     }

@@ -19,7 +19,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Project;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.LinesToTry;
 
 /** Runs the section "Try your program" of each lesson with {@code /try}. {@code -Dlessons=PATTERN} chooses among the lessons. */
@@ -61,7 +61,7 @@ class LinesToTryIT extends AtThePrompt {
     /** Stops the run when it shows that text, or after some seconds. A stop must do no harm at any moment. */
     private void stopRunAt(String text) throws Exception {
         int start = screen.text().length();
-        CompletableFuture<Turn> run =
+        CompletableFuture<InputResult> run =
                 CompletableFuture.supplyAsync(() -> dialogue.submit("/try"), task -> new Thread(task).start());
         Eventually.holds(
                 Duration.ofSeconds(15), () -> run.isDone() || screen.text().indexOf(text, start) >= 0);
@@ -81,7 +81,7 @@ class LinesToTryIT extends AtThePrompt {
         stopRunAt(lines().inputs().size() > 1 ? "Step 2 of" : "Created");
         for (int run = 0; run < 2; run++) {
             int start = screen.text().length();
-            assertThat(dialogue.submit("/try")).as(screen.text()).isEqualTo(Turn.DONE);
+            assertThat(dialogue.submit("/try")).as(screen.text()).isEqualTo(InputResult.DONE);
             assertThat(screen.text().substring(start))
                     .contains("The output has what the lesson expects", "This run is not judged");
         }

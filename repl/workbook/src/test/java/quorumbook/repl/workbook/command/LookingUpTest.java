@@ -17,7 +17,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.classroom.protocol.Limits;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
@@ -36,7 +36,7 @@ class LookingUpTest extends AtThePrompt {
         "session timeout, sessions"
     })
     void searchFindsSettingsExceptionsAndWords(String words, String lesson) {
-        assertThat(dialogue.submit("/search " + words)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/search " + words)).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("/goto " + lesson + " ");
     }
 
@@ -51,7 +51,7 @@ class LookingUpTest extends AtThePrompt {
                 \t... 2 more""";
 
         assertThat(dialogue.isUnfinished(pasted)).isFalse();
-        assertThat(dialogue.submitAll(pasted)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submitAll(pasted)).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).containsSubsequence("myid file is missing", "/goto install", "zoo_sample.cfg");
         assertThat(dialogue.inputs(pasted + "\n1 + 1\nString level = \"ERROR\";\n/search ERROR"))
                 .hasSize(4);
@@ -90,7 +90,7 @@ class LookingUpTest extends AtThePrompt {
 
     @Test
     void aPartThatDoesNotExistOpensNothing() {
-        assertThat(dialogue.submit("/goto tree 99")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/goto tree 99")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("has no part 99");
         assertThat(dialogue.prompt()).isEqualTo("first-steps> ");
     }

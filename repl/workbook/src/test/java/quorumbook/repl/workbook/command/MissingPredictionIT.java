@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Workbook;
 
 class MissingPredictionIT extends AtThePrompt {
@@ -27,8 +27,8 @@ class MissingPredictionIT extends AtThePrompt {
     void aDeclinedStepIsNeitherRunNorHandedInAndStopsThePastedLines() throws InterruptedException {
         CapturingScreen attended = openAnswering("zookeeper/first-start", "n", "");
 
-        assertThat(dialogue.submitAll("/start zk1\n/predict after-2 none")).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submitAll("zkServer.sh start zk1")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submitAll("/start zk1\n/predict after-2 none")).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submitAll("zkServer.sh start zk1")).isEqualTo(InputResult.FAILED);
 
         assertThat(attended.text()).contains(WARNING + " after-1.");
         assertThat(workbook.session().attempt().history().all(Event.Done.class)).isEmpty();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Workbook;
 
 /** A right answer passes when it is pasted, and so does the file that {@code /submit} then writes. */
@@ -75,6 +75,6 @@ class PastedAnswersIT extends AtThePrompt {
     private void assertSolved(PromptConversation prompt) throws InterruptedException {
         // The test checks sooner than a person could, so callbacks of the answer may still be running.
         workbook.session().attempt().runner().expectLateWork();
-        assertThat(prompt.submit("/check")).as(screen.text()).isEqualTo(Turn.DONE);
+        assertThat(prompt.submit("/check")).as(screen.text()).isEqualTo(InputResult.DONE);
     }
 }

@@ -15,22 +15,22 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.StandardPort;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
 /** A visit to the playground in the middle of an exercise. It passes whether or not ports 2181 and 9092 are free. */
 class PlaygroundIT extends AtThePrompt {
-    private String outputOf(String text, Turn expected) {
+    private String outputOf(String text, InputResult expected) {
         int before = screen.text().length();
-        Turn turn = dialogue.submitAll(text);
+        InputResult turn = dialogue.submitAll(text);
         String output = screen.text().substring(before);
         assertThat(turn).as(output).isEqualTo(expected);
         return output;
     }
 
     private String outputOf(String text) {
-        return outputOf(text, Turn.DONE);
+        return outputOf(text, InputResult.DONE);
     }
 
     @Test
@@ -51,7 +51,7 @@ class PlaygroundIT extends AtThePrompt {
             Map<Path, String> stored = contents(data);
             String submission = workbook.lesson().submission();
 
-            assertThat(outputOf("/play kafka --brokers 9", Turn.FAILED)).contains("1 to 5");
+            assertThat(outputOf("/play kafka --brokers 9", InputResult.FAILED)).contains("1 to 5");
             assertThat(workbook.playground().isPresent()).isFalse();
             String welcome = outputOf("/play");
             useBothClusters(workbook.session().attempt().cluster(), welcome);
@@ -81,7 +81,7 @@ class PlaygroundIT extends AtThePrompt {
         assertThat(outputOf("client.getChildren(\"/\", false)")).contains("[zookeeper]");
         assertThat(outputOf("kafka-topics --list")).contains("from-the-ide");
         for (String command : new String[] {"/check", "/hint", "/answer", "/predict a b", "/skip", "/submit"}) {
-            assertThat(outputOf(command, Turn.FAILED)).contains("has no exercise", "/back");
+            assertThat(outputOf(command, InputResult.FAILED)).contains("has no exercise", "/back");
         }
     }
 

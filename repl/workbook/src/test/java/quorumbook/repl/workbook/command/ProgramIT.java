@@ -23,7 +23,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.SubmittedProgram;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.Starter;
@@ -269,7 +269,7 @@ class ProgramIT extends AtThePrompt {
 
     @Test
     void watchChecksTheFileAtEachSave() throws Exception {
-        CompletableFuture<Turn> watching = CompletableFuture.supplyAsync(() -> dialogue.submit("/watch"));
+        CompletableFuture<InputResult> watching = CompletableFuture.supplyAsync(() -> dialogue.submit("/watch"));
         await(file.toString());
         AtomicFiles.write(file, PUT + "}");
         await("java-client.jsh:8");

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Suggestion;
 
 /** Tab where real servers know how to go on. */
@@ -58,7 +58,7 @@ class PromptCompleterIT extends AtThePrompt {
     @Test
     void topicsAreOfferedWhereverOneIsNamed() throws Exception {
         at("kafka/topics-and-order");
-        assertThat(dialogue.submit("kafka-topics --create --topic parcels")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("kafka-topics --create --topic parcels")).isEqualTo(InputResult.DONE);
 
         assertThat(offered("kafka-topics --describe --topic p")).containsExactly("parcels");
         assertThat(offered("kafka-configs --describe --entity-type topics --entity-name "))

@@ -18,7 +18,7 @@ import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.InputDispatcher;
 import quorumbook.repl.input.Language;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.page.look.DisplayMode;
@@ -79,7 +79,7 @@ class PromptConversationTest extends AtThePrompt {
 
     @Test
     void aTypoGetsTheNearestCommands() {
-        assertThat(dialogue.submit("/chekc")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/chekc")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("There is no command '/chekc'. Did you mean /check");
     }
 
@@ -91,14 +91,14 @@ class PromptConversationTest extends AtThePrompt {
 
     @Test
     void aUniqueBeginningIsEnough() {
-        assertThat(dialogue.submit("/lesso")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/lesso")).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("Welcome").contains("tree");
     }
 
     @Test
     void aLessonWithoutServersSaysSo() {
         dialogue.submit("/goto java-lambdas");
-        assertThat(dialogue.submit("zk ls /")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("zk ls /")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("This lesson has no exercise and no servers. Type /next to continue");
     }
 
@@ -112,7 +112,7 @@ class PromptConversationTest extends AtThePrompt {
 
     @Test
     void aNumberOfLinesThatIsNoneIsAnsweredWithASentence() {
-        assertThat(dialogue.submit("/logs zk1 all")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/logs zk1 all")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("'all' is not a number of lines; /logs zk1 100 shows the last 100.");
     }
 
@@ -120,7 +120,7 @@ class PromptConversationTest extends AtThePrompt {
     void everyCommandExplainsItself() {
         Stream.of(Command.values())
                 .forEach(command ->
-                        assertThat(dialogue.submit("/help " + command.word())).isEqualTo(Turn.DONE));
+                        assertThat(dialogue.submit("/help " + command.word())).isEqualTo(InputResult.DONE));
     }
 
     @Test
@@ -148,7 +148,7 @@ class PromptConversationTest extends AtThePrompt {
 
     @Test
     void javaShowsItsValue() {
-        assertThat(dialogue.submit("1 + 1")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("1 + 1")).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("$1 ==> 2");
         assertThat(dialogue.isUnfinished("int f() {")).isTrue();
     }
@@ -166,9 +166,9 @@ class PromptConversationTest extends AtThePrompt {
     void aScriptRunsWhatItHolds() throws Exception {
         Path file = Files.writeString(
                 folder.resolve("a.jsh"), "// a comment\n\nint twice(int x) {\n  return 2 * x;\n}\ntwice(21)\n");
-        assertThat(dialogue.submit("/open " + file)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/open " + file)).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("42");
-        assertThat(dialogue.submit("/open nowhere.jsh")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/open nowhere.jsh")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("There is no file nowhere.jsh.");
     }
 
@@ -176,16 +176,16 @@ class PromptConversationTest extends AtThePrompt {
     void ctrlCStopsAScriptAndNotOnlyOneOfItsLines() throws Exception {
         Path file = Files.writeString(
                 folder.resolve("a.jsh"), "{ System.out.println(\"asleep\"); Thread.sleep(600_000); }\n6 * 7\n");
-        CompletableFuture<Turn> running = CompletableFuture.supplyAsync(() -> dialogue.submit("/open " + file));
+        CompletableFuture<InputResult> running = CompletableFuture.supplyAsync(() -> dialogue.submit("/open " + file));
         assertThat(Eventually.holds(Duration.ofMinutes(1), () -> screen.text().contains("asleep")))
                 .isTrue();
 
         dialogue.interrupt();
 
-        assertThat(running.get(1, TimeUnit.MINUTES)).isEqualTo(Turn.FAILED);
+        assertThat(running.get(1, TimeUnit.MINUTES)).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("The lines after that were not run.").doesNotContain("==> 42");
         assertThat(dialogue.submit("/open " + Files.writeString(file, "6 * 7\n")))
-                .isEqualTo(Turn.DONE);
+                .isEqualTo(InputResult.DONE);
     }
 
     @ParameterizedTest
@@ -205,14 +205,14 @@ class PromptConversationTest extends AtThePrompt {
         InputDispatcher submission = InputDispatcher.forSubmission(workbook.session());
         String before = dialogue.prompt();
 
-        assertThat(submission.submit(line)).isEqualTo(Turn.FAILED);
+        assertThat(submission.submit(line)).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("is not allowed in a submission. It may use");
         assertThat(dialogue.prompt()).isEqualTo(before);
     }
 
     @Test
     void exitLeaves() {
-        assertThat(dialogue.submit("/exit")).isEqualTo(Turn.LEAVE);
+        assertThat(dialogue.submit("/exit")).isEqualTo(InputResult.LEAVE);
     }
 
     @ParameterizedTest

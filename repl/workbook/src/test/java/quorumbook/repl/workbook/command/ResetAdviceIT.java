@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 class ResetAdviceIT extends AtThePrompt {
     private static final String ADVICE = "/reset starts the exercise again.";
 
-    private String outputOf(Function<String, Turn> typedAt, String text) {
+    private String outputOf(Function<String, InputResult> typedAt, String text) {
         int before = screen.text().length();
-        assertThat(typedAt.apply(text)).isEqualTo(Turn.DONE);
+        assertThat(typedAt.apply(text)).isEqualTo(InputResult.DONE);
         return screen.text().substring(before);
     }
 
@@ -47,9 +47,9 @@ class ResetAdviceIT extends AtThePrompt {
         while (!workbook.lesson().reading().isAtTask()) {
             dialogue.submit("/next");
         }
-        Eventually.holds(Duration.ofMinutes(2), () -> dialogue.offered().equals(Optional.of("/task")));
-        assertThat(dialogue.offered()).contains("/task");
+        Eventually.holds(Duration.ofMinutes(2), () -> dialogue.suggestedInput().equals(Optional.of("/task")));
+        assertThat(dialogue.suggestedInput()).contains("/task");
         dialogue.submit("/start zk1");
-        assertThat(dialogue.offered()).contains("/check");
+        assertThat(dialogue.suggestedInput()).contains("/check");
     }
 }

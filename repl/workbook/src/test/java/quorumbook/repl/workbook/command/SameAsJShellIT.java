@@ -36,7 +36,7 @@ import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.SubmittedProgram;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AttemptResources;
 import quorumbook.repl.workbook.command.RandomSitting.Kind;
 import quorumbook.repl.workbook.command.RandomSitting.Step;
@@ -119,16 +119,16 @@ class SameAsJShellIT extends AtThePrompt {
         }
     }
 
-    private Turn type(String text) {
+    private InputResult type(String text) {
         int before = screen.text().length();
-        Turn turn = dialogue.submitAll(text);
+        InputResult turn = dialogue.submitAll(text);
         transcript.append("> ").append(text).append('\n').append(screen.text().substring(before));
         typedJava.add(text);
         return turn;
     }
 
     private void typeValid(String java) {
-        assertThat(type(java)).as("%s", transcript).isNotEqualTo(Turn.FAILED);
+        assertThat(type(java)).as("%s", transcript).isNotEqualTo(InputResult.FAILED);
     }
 
     private void edit(String declaration) throws IOException {
@@ -249,7 +249,7 @@ class SameAsJShellIT extends AtThePrompt {
             }
             InputDispatcher grader = InputDispatcher.forSubmission(session);
             for (RecordedInput input : EndMarks.read(saved, grader.inputs(saved))) {
-                boolean isNewError = grader.submit(input.text()) == Turn.FAILED && !input.has(Fact.Failed.class);
+                boolean isNewError = grader.submit(input.text()) == InputResult.FAILED && !input.has(Fact.Failed.class);
                 assertThat(isNewError)
                         .as("%s fails%n%s%nsaved as%n%s%n%s", input.text(), transcript, saved, output.text())
                         .isFalse();

@@ -11,7 +11,7 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.file.AnswerNote;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 /** Files of an attempt, none of whose lines has been run: no server is needed for what is written. */
 class SubmitCommandTest extends AtThePrompt {
@@ -20,7 +20,7 @@ class SubmitCommandTest extends AtThePrompt {
         Path handedIn = folder.resolve("no/such/folder");
         type("zk create /a");
 
-        assertThat(dialogue.submit("/submit " + handedIn)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/submit " + handedIn)).isEqualTo(InputResult.DONE);
 
         assertThat(handedIn.resolve("zookeeper/tree.jsh"))
                 .hasContent("// zookeeper/tree, answered for draw 1\n// /answer opened: no\nzk create /a\n");
@@ -32,7 +32,7 @@ class SubmitCommandTest extends AtThePrompt {
     @Test
     void theFileSaysThatTheAnswerWasOpenedAndKeepsItsHeader() throws Exception {
         type("zk create /a");
-        assertThat(dialogue.submit("/answer")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/answer")).isEqualTo(InputResult.DONE);
 
         dialogue.submit("/save " + folder.resolve("tree.jsh"));
 
@@ -132,11 +132,11 @@ class SubmitCommandTest extends AtThePrompt {
     @Test
     void whatHasPassedIsHandedInFromAnyLesson() throws Exception {
         workbook.solutions().save(LessonId.of("zookeeper/lock"), "// zookeeper/lock\nzk ls /\n");
-        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(InputResult.DONE);
         assertThat(folder.resolve("zookeeper/lock.jsh")).hasContent("// zookeeper/lock\nzk ls /\n");
 
         type("zk create /a");
-        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(InputResult.DONE);
 
         assertThat(names(folder.resolve("zookeeper"))).containsExactly("lock.jsh", "tree.jsh");
         assertThat(screen.text())
@@ -209,11 +209,11 @@ class SubmitCommandTest extends AtThePrompt {
 
     @Test
     void whereNothingWasTypedNothingIsWritten() throws Exception {
-        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("This lesson has no exercise");
 
         dialogue.submit("/goto tree");
-        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("You have typed nothing in this attempt.");
         assertThat(folder.resolve("zookeeper")).doesNotExist();
     }
@@ -223,9 +223,9 @@ class SubmitCommandTest extends AtThePrompt {
         Path file = Files.writeString(folder.resolve("file"), "kept");
         type("zk create /a");
 
-        assertThat(dialogue.submit("/submit " + file)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit " + file)).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("Cannot write " + file, "Name another folder.");
-        assertThat(dialogue.submit("/save " + file.resolve("mine.jsh"))).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/save " + file.resolve("mine.jsh"))).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).contains("(" + file + " is a file, where a folder should be). Name another file.");
         assertThat(file).hasContent("kept");
     }
@@ -235,7 +235,7 @@ class SubmitCommandTest extends AtThePrompt {
         type("zk create /a");
 
         assertThat(dialogue.submit("/save " + folder.resolve("mine/zookeeper/tree.jsh")))
-                .isEqualTo(Turn.DONE);
+                .isEqualTo(InputResult.DONE);
         assertThat(folder.resolve("mine/zookeeper/tree.jsh")).content().contains("zk create /a");
     }
 
@@ -255,7 +255,7 @@ class SubmitCommandTest extends AtThePrompt {
         workbook.solutions().save(LessonId.of("zookeeper/lock"), "solved");
         type("zk ls /");
 
-        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/submit " + folder)).isEqualTo(InputResult.FAILED);
 
         assertThat(tree).hasContent("earlier");
         assertThat(lock).hasContent("solved");

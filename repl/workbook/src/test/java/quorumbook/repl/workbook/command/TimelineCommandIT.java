@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 @Tag("smoke")
 class TimelineCommandIT extends AtThePrompt {
@@ -16,14 +16,14 @@ class TimelineCommandIT extends AtThePrompt {
         workbook.navigator().open(LessonId.of("zookeeper/first-start"));
         dialogue.submit("/start zk1");
 
-        assertThat(dialogue.submit("/timeline")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/timeline")).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("zk1 started");
 
-        assertThat(dialogue.submit("/timeline --all")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/timeline --all")).isEqualTo(InputResult.DONE);
         assertThat(screen.text()).contains("you typed /start zk1");
 
         Path page = folder.resolve("attempt.html");
-        assertThat(dialogue.submit("/timeline --html " + page)).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/timeline --html " + page)).isEqualTo(InputResult.DONE);
         assertThat(page).content().contains("<svg", "zk1 started");
         assertThat(screen.text()).contains(page.toUri().toString());
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.workbook.Workbook;
 
@@ -24,7 +24,7 @@ class TroubleIT extends AtThePrompt {
     }
 
     private void failed(String line) {
-        assertThat(dialogue.submit(line)).as(line).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit(line)).as(line).isEqualTo(InputResult.FAILED);
     }
 
     @Test
@@ -39,7 +39,7 @@ class TroubleIT extends AtThePrompt {
         failed("zk ls / > " + folder);
         failed("class A extends A {}");
         failed("/predict no-question 5");
-        assertThat(dialogue.submit("/stop zk1")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/stop zk1")).isEqualTo(InputResult.DONE);
         failed("/predict after-delete 5");
         failed("/kill zk1");
 
@@ -48,8 +48,8 @@ class TroubleIT extends AtThePrompt {
 
     @Test
     void aServerThatDoesNotAnswerThoughNobodyHasStoppedItIs() throws Exception {
-        assertThat(dialogue.submit("/restart zk1")).isEqualTo(Turn.DONE);
-        assertThat(dialogue.submit("/await")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submit("/restart zk1")).isEqualTo(InputResult.DONE);
+        assertThat(dialogue.submit("/await")).isEqualTo(InputResult.DONE);
         String server = PROCESS.matcher(screen.text())
                 .results()
                 .map(MatchResult::group)
@@ -80,7 +80,7 @@ class TroubleIT extends AtThePrompt {
         openAnExercise();
 
         assertThat(InputDispatcher.forSubmission(workbook.session()).submit("/predict after-delete 5"))
-                .isEqualTo(Turn.FAILED);
+                .isEqualTo(InputResult.FAILED);
 
         assertThat(screen.text()).contains("on our side");
         assertThat(workbook.session().infrastructureFailure()).get().asString().contains("a bug");

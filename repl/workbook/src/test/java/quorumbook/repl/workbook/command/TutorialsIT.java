@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.attempt.command.InputDispatcher;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.page.InputRunner;
 
 /** What learners bring from public tutorials. */
@@ -17,16 +17,16 @@ import quorumbook.repl.page.InputRunner;
 class TutorialsIT extends AtThePrompt {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
-    private String outputOf(String text, Turn expected) {
+    private String outputOf(String text, InputResult expected) {
         int before = screen.text().length();
-        Turn turn = dialogue.submitAll(text);
+        InputResult turn = dialogue.submitAll(text);
         String output = screen.text().substring(before);
         assertThat(turn).as(output).isEqualTo(expected);
         return output;
     }
 
     private String outputOf(String text) {
-        return outputOf(text, Turn.DONE);
+        return outputOf(text, InputResult.DONE);
     }
 
     private void awaitOutput(String text) throws InterruptedException {
@@ -52,13 +52,13 @@ class TutorialsIT extends AtThePrompt {
         assertThat(outputOf("addauth digest keeper:sesame\nwhoami")).contains("digest: keeper");
         assertThat(outputOf("int version = 7;\nversion")).doesNotContain("zk version");
         assertThat(outputOf("/drop version basket\nversion")).contains("ZooKeeper CLI version");
-        assertThat(outputOf("/drop zk\n/imports", Turn.FAILED)).contains("nothing named zk", "/list");
-        assertThat(outputOf("import org.apache.curator.test.TestingServer;", Turn.FAILED))
+        assertThat(outputOf("/drop zk\n/imports", InputResult.FAILED)).contains("nothing named zk", "/list");
+        assertThat(outputOf("import org.apache.curator.test.TestingServer;", InputResult.FAILED))
                 .contains("framework and recipes", "connectString()");
-        assertThat(outputOf("create /d\nsetquota -N 2 /d\ncreate /d/a\ncreate /d/b", Turn.FAILED))
+        assertThat(outputOf("create /d\nsetquota -N 2 /d\ncreate /d/a\ncreate /d/b", InputResult.FAILED))
                 .contains("Quota has exceeded : /d/b")
                 .doesNotContain("do not enforce");
-        assertThat(submission.submit("zk envi")).isEqualTo(Turn.FAILED);
+        assertThat(submission.submit("zk envi")).isEqualTo(InputResult.FAILED);
         assertThat(screen.text()).doesNotContain("java.home");
         assertThat(outputOf("echo envi | nc 127.0.0.1 2181\nzk srst")).contains("java.home", "stats reset");
         stopEndsSessionsExceptInEarlierSubmissions(submission);
@@ -135,7 +135,7 @@ class TutorialsIT extends AtThePrompt {
         admin.describeTopics(List.of()).all();
         var deleted = admin.deleteTopics(List.of());
         deleted.values();
-        """, Turn.FAILED))
+        """, InputResult.FAILED))
                 .contains(
                         "Use poll(Duration.ofMillis(250))",
                         "Use committed(",
@@ -149,8 +149,8 @@ class TutorialsIT extends AtThePrompt {
     private void consumersRunInTheBackground() throws InterruptedException {
         String job = "kafka-console-consumer --topic parcels --from-beginning &";
         assertThat(InputDispatcher.forSubmission(workbook.session()).submit(job))
-                .isEqualTo(Turn.FAILED);
-        assertThat(outputOf("kafka-topics --list &\n/jobs stop 1", Turn.FAILED))
+                .isEqualTo(InputResult.FAILED);
+        assertThat(outputOf("kafka-topics --list &\n/jobs stop 1", InputResult.FAILED))
                 .contains("Only a consumer", "not running");
         outputOf(job + "\nseq 5 | kafka-console-producer --topic parcels");
         awaitOutput("[1] 5");

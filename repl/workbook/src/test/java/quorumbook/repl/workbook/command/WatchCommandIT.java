@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 /** Working in an editor of one's own, beside the workbook. */
 @Tag("smoke")
@@ -35,7 +35,8 @@ class WatchCommandIT extends AtThePrompt {
     @Test
     void eachSaveIsRunAndJudgedFromTheBeginningUntilInterrupted() throws Exception {
         Path file = folder.resolve("my tree.jsh");
-        CompletableFuture<Turn> watching = CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file));
+        CompletableFuture<InputResult> watching =
+                CompletableFuture.supplyAsync(() -> dialogue.submit("/watch " + file));
 
         save(file, RIGHT.replace("zk deleteall $root/$old\n", ""));
         shows("Not yet.");
@@ -50,12 +51,12 @@ class WatchCommandIT extends AtThePrompt {
         save(file, "int x = ;\n" + RIGHT);
         shows("illegal start of expression");
         dialogue.interrupt();
-        assertThat(interruptedUntilDone(watching)).isEqualTo(Turn.FAILED);
-        assertThat(dialogue.submit("/open " + folder.resolve("nothing.jsh"))).isEqualTo(Turn.FAILED);
+        assertThat(interruptedUntilDone(watching)).isEqualTo(InputResult.FAILED);
+        assertThat(dialogue.submit("/open " + folder.resolve("nothing.jsh"))).isEqualTo(InputResult.FAILED);
     }
 
     /** The first Ctrl-C may still stop a run; at rest it ends the watch. */
-    private Turn interruptedUntilDone(CompletableFuture<Turn> watching) throws Exception {
+    private InputResult interruptedUntilDone(CompletableFuture<InputResult> watching) throws Exception {
         Eventually.holds(PATIENCE, () -> {
             dialogue.interrupt();
             return watching.isDone();

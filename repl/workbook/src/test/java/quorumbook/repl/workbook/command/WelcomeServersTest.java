@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Workbook;
 
 /** The first lesson, with servers whose start hangs until the test lets it fail. */
@@ -42,9 +42,9 @@ class WelcomeServersTest extends AtThePrompt {
         failure.release();
         workbook.navigator().resume();
 
-        assertThat(dialogue.submitAll("1 + 1\n/next\n/help\n/vars")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submitAll("1 + 1\n/next\n/help\n/vars")).isEqualTo(InputResult.DONE);
         assertThat(starts).hasValue(0);
-        assertThat(dialogue.submit("zk.getState()")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("zk.getState()")).isEqualTo(InputResult.FAILED);
         assertThat(starts).hasValue(1);
     }
 
@@ -53,14 +53,14 @@ class WelcomeServersTest extends AtThePrompt {
         workbook.host().startWelcomeEarly();
         workbook.navigator().resume();
         assertThat(Eventually.holds(TIMEOUT, () -> starts.get() == 1)).isTrue();
-        assertThat(dialogue.submitAll("1 + 1\n/next")).isEqualTo(Turn.DONE);
-        assertThat(dialogue.offered()).contains("/kill leader");
+        assertThat(dialogue.submitAll("1 + 1\n/next")).isEqualTo(InputResult.DONE);
+        assertThat(dialogue.suggestedInput()).contains("/kill leader");
 
         failure.release();
 
         assertThat(Eventually.holds(TIMEOUT, () -> screen.text().contains("You can read on without servers")))
                 .isTrue();
-        assertThat(dialogue.offered()).contains("/next");
-        assertThat(dialogue.submit("6 * 7")).isEqualTo(Turn.DONE);
+        assertThat(dialogue.suggestedInput()).contains("/next");
+        assertThat(dialogue.submit("6 * 7")).isEqualTo(InputResult.DONE);
     }
 }

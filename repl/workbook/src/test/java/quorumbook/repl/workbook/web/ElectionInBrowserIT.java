@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 /** ZooKeeper on the page. */
 class ElectionInBrowserIT extends PageInBrowser {
@@ -73,7 +73,7 @@ class ElectionInBrowserIT extends PageInBrowser {
         assertThat(runClick()).isEqualTo("/isolate zk1");
         await("document.querySelectorAll('.cuts path').length === 4");
 
-        assertThat(dialogue.submit("/check")).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit("/check")).isEqualTo(InputResult.FAILED);
         awaitText("#result", "Show this moment");
         clickOn("#zk2 summary");
         assertFitsAProjector("isolated");

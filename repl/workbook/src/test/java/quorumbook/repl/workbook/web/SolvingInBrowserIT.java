@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.workbook.ProgressSummary;
 import quorumbook.repl.workbook.quiz.RecordedAnswers;
@@ -66,7 +66,7 @@ class SolvingInBrowserIT extends PageInBrowser {
 
         write(READS_THEN_WATCHES.replace("while (true)", "while (borrowed())"));
         press("Enter", CTRL);
-        assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit(takeClick())).isEqualTo(InputResult.FAILED);
         await(element(".failure"));
         clickOn(".controls button");
         awaitText(".step-line", "zk.getData");
@@ -85,7 +85,7 @@ class SolvingInBrowserIT extends PageInBrowser {
 
         write(READS_THEN_WATCHES.replace("String(value)", "String(valeu)"));
         press("Enter", CTRL);
-        assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit(takeClick())).isEqualTo(InputResult.FAILED);
         awaitText("#transcript", "cannot be checked yet");
         await(element("#result[data-older] .fail") + " && " + element(".failure"));
 
@@ -126,7 +126,7 @@ class SolvingInBrowserIT extends PageInBrowser {
         assertThat(runClick()).isEqualTo("/check");
         awaitText(".outcome", "Solved");
         clickOn("#check [data-line='/check extended']");
-        assertThat(dialogue.submit(takeClick())).isEqualTo(Turn.FAILED);
+        assertThat(dialogue.submit(takeClick())).isEqualTo(InputResult.FAILED);
         awaitText(".outcome", "Solved, but the extended check failed");
         awaitText("#result .banner", "In production");
         await(element(".failure"));

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 
 /** An open page must not change what checks count. {@link ElectionInBrowserIT} covers an exercise that counts every zxid. */
 class VerdictsWithOpenPageIT extends WorkbookWithPage {
@@ -43,14 +43,14 @@ class VerdictsWithOpenPageIT extends WorkbookWithPage {
         awaitPage("There are no topics yet");
         assertThat(hasKafkaClient()).isTrue();
 
-        CompletableFuture<Turn> check = CompletableFuture.supplyAsync(() -> dialogue.submit("/check"));
+        CompletableFuture<InputResult> check = CompletableFuture.supplyAsync(() -> dialogue.submit("/check"));
         assertThat(Eventually.holds(PATIENCE, () -> screen.phases().contains("checking: two clients send 3 MB each")))
                 .isTrue();
         assertThat(hasKafkaClient()).isFalse();
         assertThat(click("attempt=1&verb=kill&server=kafka1").get().body())
                 .contains("/kill kafka1 was not run", "busy with /check");
 
-        assertThat(check.get()).as(screen::text).isEqualTo(Turn.DONE);
+        assertThat(check.get()).as(screen::text).isEqualTo(InputResult.DONE);
         assertThat(dialogue.remoteCommands().orElseThrow().take()).isEmpty();
         assertThat(Eventually.holds(PATIENCE, VerdictsWithOpenPageIT::hasKafkaClient))
                 .isTrue();

@@ -21,7 +21,7 @@ import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.page.CapturingScreen;
-import quorumbook.repl.page.Conversation.Turn;
+import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.command.PromptConversation;
@@ -60,7 +60,7 @@ abstract class WorkbookWithPage {
     }
 
     void type(String text) {
-        assertThat(dialogue.submitAll(text)).as(screen::text).isEqualTo(Turn.DONE);
+        assertThat(dialogue.submitAll(text)).as(screen::text).isEqualTo(InputResult.DONE);
     }
 
     void openPage() {
