@@ -9,11 +9,11 @@ import quorumbook.labs.text.Texts;
 
 /** The lanes and rows of a sequence diagram. Positions are percentages of the diagram's width. */
 public record Diagram(List<Lane> lanes, List<Row> rows) {
-    private static final int FIRST_PROGRAM = 10;
+    private static final int FIRST_PROGRAM_POSITION = 10;
     private static final int PROGRAMS_WIDTH = 58;
     private static final int MAX_PROGRAM_GAP = 19;
-    private static final int SERVER = 71;
-    private static final int LAB = 90;
+    private static final int SERVER_POSITION = 71;
+    private static final int EXERCISE_POSITION = 90;
     private static final Duration LONG_PAUSE = Duration.ofSeconds(2);
 
     static Diagram of(Lane server, List<Row> rows) {
@@ -32,9 +32,9 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     /** The lane's horizontal position. The lanes of programs are close together, which leaves room for the labels of their requests. */
     public int position(Lane lane) {
         return switch (lane.role()) {
-            case PROGRAM -> Math.min(FIRST_PROGRAM, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
-            case SERVER -> lanes.contains(Lane.LAB) ? SERVER : LAB;
-            case LAB -> LAB;
+            case PROGRAM -> Math.min(FIRST_PROGRAM_POSITION, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
+            case SERVER -> lanes.contains(Lane.LAB) ? SERVER_POSITION : EXERCISE_POSITION;
+            case LAB -> EXERCISE_POSITION;
         };
     }
 
@@ -47,7 +47,7 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
                                 / (int) lanes.stream()
                                         .filter(each -> each.role() == Lane.Role.PROGRAM)
                                         .count())
-                : LAB - SERVER;
+                : EXERCISE_POSITION - SERVER_POSITION;
     }
 
     /** The lanes that have a vertical line in the given row. A program's line ends when the program exits or is killed. */

@@ -28,8 +28,8 @@ final class DiagramRows {
     private final Episode episode;
     private final History history;
     private final Lane server;
-    private final Optional<Step> opening;
-    private final List<SourceLine> openingLines;
+    private final Optional<Step> firstShownStep;
+    private final List<SourceLine> firstShownLines;
     private final List<Row> rows = new ArrayList<>();
     private final Deque<Write> writes;
     private final OperationRows operations;
@@ -41,8 +41,8 @@ final class DiagramRows {
 
     private DiagramRows(Episode episode, History history, List<SourceLine> lastLines) {
         this.history = history;
-        this.opening = episode.opening();
-        this.openingLines = new Counterexample(episode.steps())
+        this.firstShownStep = episode.firstShownStep();
+        this.firstShownLines = new Counterexample(episode.steps())
                 .highlighted()
                 .flatMap(Step::source)
                 .map(List::of)
@@ -56,17 +56,17 @@ final class DiagramRows {
 
     static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details, History history) {
         List<SourceLine> lastLines = episode.lastLines(history);
-        DiagramRows all = new DiagramRows(episode, history, lastLines);
-        all.findings.add(check.actual());
-        details.forEach(detail -> all.findings.add(detail.text()));
-        all.lostCommits.addAll(episode.lostCommits(history));
-        episode.events().forEach(all::add);
-        all.steps.forEach(all::addStep);
-        all.operations.flushTo(all.rows);
+        DiagramRows builder = new DiagramRows(episode, history, lastLines);
+        builder.findings.add(check.actual());
+        details.forEach(detail -> builder.findings.add(detail.text()));
+        builder.lostCommits.addAll(episode.lostCommits(history));
+        episode.events().forEach(builder::add);
+        builder.steps.forEach(builder::addStep);
+        builder.operations.flushTo(builder.rows);
         Event last = episode.events().get(episode.events().size() - 1);
         Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, Texts.of("The check fails here."));
-        all.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), lastLines, ""));
-        return all.rows;
+        builder.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), lastLines, ""));
+        return builder.rows;
     }
 
     private void add(Event event) {
@@ -88,8 +88,8 @@ final class DiagramRows {
                 Optional.of(step.event()),
                 step.number(),
                 marks(step),
-                opening.equals(Optional.of(step))
-                        ? openingLines
+                firstShownStep.equals(Optional.of(step))
+                        ? firstShownLines
                         : step.source().stream().toList(),
                 step.note()));
     }
@@ -168,7 +168,7 @@ final class DiagramRows {
     }
 
     private Optional<Mark> markOfScriptedEvent(Event event) {
-        if (event instanceof Event.LogSeen log && episode.named().contains(log)) {
+        if (event instanceof Event.LogSeen log && episode.verdictEvents().contains(log)) {
             return markOfLostRecords(log);
         }
         if (event instanceof Event.Inflicted fault) {
@@ -224,7 +224,9 @@ final class DiagramRows {
             Row last = rows.get(rows.size() - 1);
             if (last.marks().stream().allMatch(each -> each.from().role() != Lane.Role.PROGRAM)
                     && !last.has(Shape.WATCH_EVENT)) {
-                rows.set(rows.size() - 1, (last.marks().size() < MAX_MARKS ? last.with(mark) : last).until(write.at()));
+                rows.set(
+                        rows.size() - 1,
+                        (last.marks().size() < MAX_MARKS ? last.with(mark) : last).withTime(write.at()));
             } else {
                 rows.add(new Row(write.at(), Optional.empty(), 0, List.of(mark), List.of(), ""));
             }

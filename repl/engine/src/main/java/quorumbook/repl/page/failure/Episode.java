@@ -25,13 +25,13 @@ import quorumbook.labs.search.Steps;
  * The part of a history that leads to a failure: the failing case of a fault search, or the phases of a scripted trial from the first to
  * the last event that the failed verdict refers to.
  *
- * @param named the events that the failed verdict refers to
+ * @param verdictEvents the events that the failed verdict refers to
  * @param writes the changes to the servers' data; empty unless this is a case of a fault search
  */
 record Episode(
         List<Event> events,
         List<Step> steps,
-        List<Event> named,
+        List<Event> verdictEvents,
         boolean isSearchCase,
         List<Write> writes,
         Lane server) {
@@ -51,9 +51,9 @@ record Episode(
                 .max()
                 .orElse(trial);
         boolean isSearchCase = isFailedSearch(all.get(begin));
-        List<Event> named = indices.stream().map(all::get).toList();
+        List<Event> verdictEvents = indices.stream().map(all::get).toList();
         List<Event> events =
-                withOperationsThatMatter(all.subList(begin, indices.get(indices.size() - 1) + 1), named, history);
+                withRelevantOperations(all.subList(begin, indices.get(indices.size() - 1) + 1), verdictEvents, history);
         List<Write> writes = all.subList(begin, all.size()).stream()
                 .filter(event -> isSearchCase && event instanceof Event.WritesSeen)
                 .limit(1)
@@ -64,7 +64,8 @@ record Episode(
                 ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);
         CausalOrder order = CausalOrder.of(history);
-        return Optional.of(new Episode(events, steps, named, isSearchCase, order.withAdjustedTimes(writes), server))
+        return Optional.of(new Episode(
+                        events, steps, verdictEvents, isSearchCase, order.withAdjustedTimes(writes), server))
                 .filter(episode -> isSearchCase || events.stream().anyMatch(Episode::isOfClient));
     }
 
@@ -72,15 +73,16 @@ record Episode(
      * Keeps only the operations of workers and of the clients that the verdict refers to. The other operations are the exercise's own
      * experiments, which the separate cluster diagram shows better.
      */
-    private static List<Event> withOperationsThatMatter(List<Event> events, List<Event> named, History history) {
-        Set<Long> namedOperations = named.stream()
+    private static List<Event> withRelevantOperations(List<Event> events, List<Event> verdictEvents, History history) {
+        Set<Long> namedOperations = verdictEvents.stream()
                 .filter(Event.Ended.class::isInstance)
                 .map(event -> ((Event.Ended) event).operation())
                 .collect(Collectors.toSet());
         Set<String> clients = Stream.concat(
                         history.all(Event.Diagnostic.class).stream().map(Event.Diagnostic::worker),
                         history.all(Event.Invoked.class).stream()
-                                .filter(each -> named.contains(each) || namedOperations.contains(each.operation()))
+                                .filter(each ->
+                                        verdictEvents.contains(each) || namedOperations.contains(each.operation()))
                                 .map(Event.Invoked::client))
                 .collect(Collectors.toSet());
         return events.stream()
@@ -97,7 +99,7 @@ record Episode(
     }
 
     /** The step that the failure page shows first for a case of a fault search. Empty for a scripted trial. */
-    Optional<Step> opening() {
+    Optional<Step> firstShownStep() {
         return new Counterexample(steps).startingStep().filter(any -> isSearchCase);
     }
 
@@ -107,9 +109,9 @@ record Episode(
      */
     List<SourceLine> lastLines(History history) {
         Event last = events.get(events.size() - 1);
-        History own = diagnosticsOfPhase(history);
+        History phaseHistory = diagnosticsOfPhase(history);
         if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
-            return own.all(Event.Output.class).stream()
+            return phaseHistory.all(Event.Output.class).stream()
                     .filter(each ->
                             each.worker().equals(call.worker()) && each.entry().kind() == OutputEntry.Kind.CALL)
                     .reduce((earlier, later) -> later)
@@ -118,7 +120,7 @@ record Episode(
                     .flatMap(trace -> trace.frames().stream())
                     .toList();
         }
-        return own.all(Event.ThreadSeen.class).stream()
+        return phaseHistory.all(Event.ThreadSeen.class).stream()
                 .filter(seen ->
                         Waited.timeoutOf(last).isPresent() && new Counterexample(steps).mayBeStuck(seen.worker()))
                 .filter(seen ->
@@ -176,7 +178,7 @@ record Episode(
                 .dropWhile(event -> !event.equals(request))
                 .skip(1)
                 .takeWhile(event -> !(event instanceof Event.Requested))
-                .anyMatch(event ->
-                        event instanceof Event.Intervened lab && lab.cause() == Event.Intervention.DISCONNECTION);
+                .anyMatch(event -> event instanceof Event.Intervened intervention
+                        && intervention.cause() == Event.Intervention.DISCONNECTION);
     }
 }

@@ -86,7 +86,7 @@ public record FailurePage(
     }
 
     private static int firstShown(Episode episode, List<Row> rows) {
-        Optional<Event> opening = episode.opening().map(Counterexample.Step::event);
+        Optional<Event> opening = episode.firstShownStep().map(Counterexample.Step::event);
         return IntStream.range(0, rows.size())
                 .filter(step -> rows.get(step).isCause()
                         || (rows.get(step).has(Mark.Shape.DISTURBANCE)

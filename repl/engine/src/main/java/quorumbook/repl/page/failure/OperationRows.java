@@ -22,7 +22,7 @@ import quorumbook.repl.page.failure.Mark.Shape;
 final class OperationRows {
     private final Episode episode;
     private final History history;
-    private final Map<Long, Event.Invoked> invoked = new HashMap<>();
+    private final Map<Long, Event.Invoked> invocationsById = new HashMap<>();
     private final Map<Group, List<Event.Ended>> groups = new LinkedHashMap<>();
 
     private record Group(String client, String target, Shape shape, String reply) {}
@@ -35,9 +35,9 @@ final class OperationRows {
     /** Collects the event if it begins or ends an operation, and returns whether it does. */
     boolean accept(Event event) {
         if (event instanceof Event.Invoked begin) {
-            invoked.put(begin.operation(), begin);
+            invocationsById.put(begin.operation(), begin);
         } else if (event instanceof Event.Ended end) {
-            Optional.ofNullable(invoked.get(end.operation()))
+            Optional.ofNullable(invocationsById.get(end.operation()))
                     .ifPresent(begin -> groups.computeIfAbsent(group(begin, end), key -> new ArrayList<>())
                             .add(end));
         }
@@ -65,18 +65,20 @@ final class OperationRows {
         groups.forEach((group, ends) -> {
             Lane client = Lane.program(group.client());
             String request = describe(
-                    Objects.requireNonNull(invoked.get(ends.get(0).operation())).request(), ends.size());
+                    Objects.requireNonNull(invocationsById.get(ends.get(0).operation()))
+                            .request(),
+                    ends.size());
             Row row = Row.of(
                     ends.get(ends.size() - 1),
                     new Mark(Shape.REQUEST, client, episode.server(), request),
                     group.shape() == Shape.NOTE
                             ? Mark.note(Shape.NOTE, client, group.reply())
                             : new Mark(group.shape(), episode.server(), client, group.reply()));
-            boolean isNamed = ends.stream()
-                    .anyMatch(end ->
-                            episode.named().contains(end) || episode.named().contains(invoked.get(end.operation())));
+            boolean isInVerdict = ends.stream()
+                    .anyMatch(end -> episode.verdictEvents().contains(end)
+                            || episode.verdictEvents().contains(invocationsById.get(end.operation())));
             rows.add(
-                    isNamed && rows.stream().noneMatch(Row::isCause)
+                    isInVerdict && rows.stream().noneMatch(Row::isCause)
                             ? row.asCause(
                                     Texts.of("the failure begins with this step"), linesThatCreated(group.client()))
                             : row);

@@ -21,7 +21,7 @@ public record Row(
         return new Row(event.at(), Optional.of(event), 0, List.of(marks), List.of(), "");
     }
 
-    Row until(Instant later) {
+    Row withTime(Instant later) {
         return new Row(later, event, number, marks, source, cause);
     }
 

@@ -71,13 +71,13 @@ public final class SourcePanel {
     /** Finds a line by its number, or else by its text if that is unique. Code that was typed at the prompt has no line numbers. */
     private static Optional<Place> find(List<Listing> listings, SourceLine wanted) {
         Optional<Place> numbered = listings.stream()
-                .filter(listing -> has(listing, wanted.line(), wanted))
+                .filter(listing -> lineMatches(listing, wanted.line(), wanted))
                 .map(listing -> new Place(listing, wanted.line()))
                 .findFirst();
         return numbered.or(() -> listings.stream()
                 .sorted(Comparator.comparing(listing -> !listing.name().equals(wanted.file())))
                 .map(listing -> IntStream.rangeClosed(1, listing.lines().size())
-                        .filter(line -> has(listing, line, wanted))
+                        .filter(line -> lineMatches(listing, line, wanted))
                         .mapToObj(line -> new Place(listing, line))
                         .toList())
                 .filter(places -> places.size() == 1)
@@ -86,7 +86,7 @@ public final class SourcePanel {
     }
 
     /** Whether that line has the wanted text. A long line is recorded truncated, with an ellipsis. */
-    private static boolean has(Listing listing, int line, SourceLine wanted) {
+    private static boolean lineMatches(Listing listing, int line, SourceLine wanted) {
         if (line < 1 || line > listing.lines().size() || wanted.text().isEmpty()) {
             return false;
         }

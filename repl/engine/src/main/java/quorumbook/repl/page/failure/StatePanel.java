@@ -16,8 +16,8 @@ import quorumbook.labs.observe.Write;
 public final class StatePanel {
     private final ZnodeState znodes = new ZnodeState();
     private final TopicState topics = new TopicState();
-    private final Map<String, Shown> open = new HashMap<>();
-    private final List<Shown> closed = new ArrayList<>();
+    private final Map<String, Shown> currentItems = new HashMap<>();
+    private final List<Shown> finishedItems = new ArrayList<>();
 
     /**
      * An item and the range of steps in which it is shown.
@@ -40,21 +40,21 @@ public final class StatePanel {
             return List.of();
         }
         StatePanel panel = new StatePanel();
-        Deque<Write> later = new ArrayDeque<>(writes);
+        Deque<Write> pendingWrites = new ArrayDeque<>(writes);
         Instant first = rows.get(0)
                 .event()
                 .map(Event::at)
                 .filter(rows.get(0).at()::isAfter)
                 .orElse(rows.get(0).at());
-        panel.applyUntil(first.minusNanos(1), later);
+        panel.applyUntil(first.minusNanos(1), pendingWrites);
         panel.show(-1, panel.items());
         for (int step = 0; step < rows.size(); step++) {
-            panel.applyUntil(rows.get(step).at(), later);
+            panel.applyUntil(rows.get(step).at(), pendingWrites);
             panel.apply(rows.get(step));
             panel.show(step, panel.items());
         }
         panel.show(rows.size(), Map.of());
-        return panel.closed.stream()
+        return panel.finishedItems.stream()
                 .sorted(Comparator.comparing(Shown::key).thenComparing(Shown::from))
                 .toList();
     }
@@ -75,11 +75,11 @@ public final class StatePanel {
         Event event = row.event().orElse(null);
         if (event instanceof Event.Requested request
                 && (row.has(Mark.Shape.REPLY) || row.has(Mark.Shape.ERROR_REPLY))) {
-            znodes.replied(request);
+            znodes.applyReply(request);
         } else if (event instanceof Event.Notified watch) {
-            znodes.notified(watch);
+            znodes.applyWatchEvent(watch);
         } else if (event instanceof Event.Reported report) {
-            topics.reported(report);
+            topics.addReport(report);
         }
     }
 
@@ -90,12 +90,12 @@ public final class StatePanel {
     }
 
     private void show(int step, Map<String, StateItem> items) {
-        for (Shown old : List.copyOf(open.values())) {
+        for (Shown old : List.copyOf(currentItems.values())) {
             if (!old.item().equals(items.get(old.key()))) {
-                open.remove(old.key());
-                closed.add(new Shown(old.key(), old.item(), old.from(), step, !items.containsKey(old.key())));
+                currentItems.remove(old.key());
+                finishedItems.add(new Shown(old.key(), old.item(), old.from(), step, !items.containsKey(old.key())));
             }
         }
-        items.forEach((key, item) -> open.putIfAbsent(key, new Shown(key, item, step, step, false)));
+        items.forEach((key, item) -> currentItems.putIfAbsent(key, new Shown(key, item, step, step, false)));
     }
 }

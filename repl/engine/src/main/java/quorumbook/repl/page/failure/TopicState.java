@@ -31,7 +31,7 @@ final class TopicState {
         }
     }
 
-    void reported(Event.Reported report) {
+    void addReport(Event.Reported report) {
         List<Tag> tags = reportsByValue.computeIfAbsent(report.value(), value -> new ArrayList<>());
         if (tags.size() < MAX_REPORTS && !report.value().isEmpty()) {
             tags.add(new Tag("own", Texts.of("{0}: {1}", WorkerNames.translatable(report.worker()), report.what())));

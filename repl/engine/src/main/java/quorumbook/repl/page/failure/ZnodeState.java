@@ -21,9 +21,9 @@ final class ZnodeState {
     private final Map<String, Znode> znodes = new HashMap<>();
     private final Set<Watch> watches = new LinkedHashSet<>();
     /** Paths known to have no znode. The writes do not cover every znode, so only a deletion or a reply proves that a znode is absent. */
-    private final Set<String> missing = new HashSet<>();
+    private final Set<String> missingPaths = new HashSet<>();
 
-    private int created;
+    private int createdCount;
 
     /** @param order a sort key that puts a znode after its parent and its older siblings, so a queue's entries appear in order */
     private record Znode(String order, int depth, Write creation, Write last) {}
@@ -41,14 +41,14 @@ final class ZnodeState {
         switch (write.kind()) {
             case CREATE, CREATE_EPHEMERAL -> {
                 Znode parent = znodes.get(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
-                String order = (parent == null ? "" : parent.order()) + StatePanel.sortable(created++);
+                String order = (parent == null ? "" : parent.order()) + StatePanel.sortable(createdCount++);
                 znodes.put(path, new Znode(order, parent == null ? 0 : parent.depth() + 1, write, write));
             }
             case SET_DATA ->
                 znodes.computeIfPresent(path, (key, old) -> new Znode(old.order(), old.depth(), old.creation(), write));
             case DELETE, DELETE_WITH_SESSION -> {
                 znodes.remove(path);
-                missing.add(path);
+                missingPaths.add(path);
             }
             case END_SESSION -> watches.removeIf(watch -> watch.worker().equals(write.client()));
             default -> {}
@@ -56,11 +56,11 @@ final class ZnodeState {
     }
 
     /** Applies a request whose reply arrived. A client registers a watch only when it receives the reply. */
-    void replied(Event.Requested request) {
+    void applyReply(Event.Requested request) {
         if (request.reply().equals("NoNode") && READS.contains(request.operation())) {
-            missing.add(request.path());
+            missingPaths.add(request.path());
         } else if (request.ok() && READS.contains(request.operation())) {
-            missing.remove(request.path());
+            missingPaths.remove(request.path());
         }
         // Only the operation "exists" sets a watch on a path that has no znode.
         if (request.watch() && (request.ok() || request.operation().equals("exists"))) {
@@ -76,7 +76,7 @@ final class ZnodeState {
         }
     }
 
-    void notified(Event.Notified event) {
+    void applyWatchEvent(Event.Notified event) {
         if (!event.type().equals("NodeChildrenChanged")) {
             watches.remove(new Watch(event.worker(), event.path(), Scope.DATA));
         }
@@ -91,15 +91,15 @@ final class ZnodeState {
         znodes.forEach((path, znode) -> items.put(znode.order(), item(path, znode)));
         for (Watch watch : watches) {
             if (!znodes.containsKey(watch.path())) {
-                items.put("absent " + watch.path(), unrecorded(watch.path()));
+                items.put("absent " + watch.path(), itemOfUnrecordedPath(watch.path()));
             }
         }
         return items;
     }
 
-    private StateItem unrecorded(String path) {
+    private StateItem itemOfUnrecordedPath(String path) {
         List<Tag> tags = new ArrayList<>(watchers(path));
-        boolean isMissing = missing.contains(path);
+        boolean isMissing = missingPaths.contains(path);
         tags.add(0, new Tag("note", isMissing ? Texts.of("does not exist") : Texts.of("not recorded")));
         return new StateItem(isMissing ? Kind.ABSENT : Kind.ZNODE, 0, path, "", tags);
     }
