@@ -61,9 +61,13 @@ public record TimeScale(int extent, int columns, ToIntFunction<String> width, To
         if (item.shape() != Figure.Shape.MOMENT) {
             return onFreeLevel(item, Form.LABEL, Math.max(0, Math.min(at, columns - length)), length, others);
         }
-        boolean isLate = at + length + 2 > columns && at > length;
+        boolean isNearRightEdge = at + length + 2 > columns && at > length;
         return onFreeLevel(
-                item, isLate ? Form.LATE_MOMENT : Form.MOMENT, isLate ? at - length - 1 : at, length + 2, others);
+                item,
+                isNearRightEdge ? Form.LATE_MOMENT : Form.MOMENT,
+                isNearRightEdge ? at - length - 1 : at,
+                length + 2,
+                others);
     }
 
     private static Placed onFreeLevel(Item item, Form form, int start, int length, List<Placed> others) {
