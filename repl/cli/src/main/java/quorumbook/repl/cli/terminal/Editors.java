@@ -36,7 +36,7 @@ record Editors(Terminal terminal, Attributes original, DisplayMode displayMode, 
                 return result.get();
             }
             // A serial line, or a container that has just started, may report a window without rows.
-            boolean canShow = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE
+            boolean canShow = displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE
                     && terminal.getRows() > 3
                     && terminal.getColumns() > 20;
             return canShow ? BuiltInEditor.edit(terminal, displayMode, file, line, notes) : EditResult.NO_EDITOR;

@@ -117,7 +117,7 @@ public final class InteractivePrompt {
             }
         }
         boolean isOfferInvisible = displayMode.colours() == DisplayMode.Colours.OFF
-                || displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY;
+                || displayMode.redrawing() == DisplayMode.Redrawing.APPEND_ONLY;
         if (isOfferInvisible && Conversation.needsMore(offered)) {
             screen.show(Page.of(Span.faint("Type your answer: "), Span.code(offered + "…")));
         } else if (isOfferInvisible && !offered.isEmpty()) {

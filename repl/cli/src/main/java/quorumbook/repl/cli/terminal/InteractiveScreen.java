@@ -155,7 +155,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         keys.takeTyped();
         updater.phase("");
         try {
-            if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY) {
+            if (displayMode.redrawing() == DisplayMode.Redrawing.APPEND_ONLY) {
                 follower.followByAppending(content, printer::print);
             } else {
                 printer.print(updater.whileSuspended(() -> follower.followByRedrawing(content)));

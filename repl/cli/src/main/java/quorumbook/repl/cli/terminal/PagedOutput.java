@@ -49,11 +49,11 @@ final class PagedOutput {
     /** Shows the rows with the pager, or all at once if they fit, if the terminal only appends text, or if the user has typed ahead. */
     void show(List<Row> rows, Optional<RemoteCommands> remote) {
         List<String> all = rendered(rows);
-        List<String> compacted = displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY
+        List<String> compacted = displayMode.redrawing() == DisplayMode.Redrawing.APPEND_ONLY
                 ? all
                 : Pager.withoutSurplusEmptyRows(all, columns(), windowRows());
         boolean fits = Pager.firstScreen(compacted, columns(), windowRows()) >= compacted.size();
-        if (fits || displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY || !keys.isEmpty()) {
+        if (fits || displayMode.redrawing() == DisplayMode.Redrawing.APPEND_ONLY || !keys.isEmpty()) {
             printer.print(compacted);
             return;
         }

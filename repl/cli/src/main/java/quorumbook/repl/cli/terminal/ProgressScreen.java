@@ -45,7 +45,7 @@ public final class ProgressScreen implements Screen {
         boolean areBothTerminals = isErrTerminal && provider.isSystemStream(SystemStream.Output);
         DisplayMode effectiveMode = areBothTerminals
                 ? displayMode
-                : new DisplayMode(DisplayMode.Colours.OFF, displayMode.signs(), displayMode.motion());
+                : new DisplayMode(DisplayMode.Colours.OFF, displayMode.symbols(), displayMode.redrawing());
         return new ProgressScreen(effectiveMode, System.out, System.err, () -> width(provider));
     }
 
@@ -56,7 +56,7 @@ public final class ProgressScreen implements Screen {
 
     /** Whether progress lines are updated in place. If so, they may change every second. Otherwise, callers should update them rarely. */
     public boolean isRepainted() {
-        return displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+        return displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE;
     }
 
     @Override

@@ -103,7 +103,7 @@ final class PromptLineEditor extends LineEditor {
             return true;
         }
         boolean accepted = super.acceptLine();
-        if (state != State.DONE && displayMode.motion() != DisplayMode.Redrawing.APPEND_ONLY) {
+        if (state != State.DONE && displayMode.redrawing() != DisplayMode.Redrawing.APPEND_ONLY) {
             String note = Translator.current().text(Texts.of("This input is not complete yet. Ctrl-C discards it."));
             post = () -> new AttributedString(note, AttributedStyle.DEFAULT.faint());
         }
@@ -145,7 +145,7 @@ final class PromptLineEditor extends LineEditor {
         boolean done;
         if (suggestions.isEmpty() || isRepeatedTab && isComplete(suggestions)) {
             done = explain();
-        } else if (displayMode.motion() == DisplayMode.Redrawing.APPEND_ONLY && suggestions.size() > 1) {
+        } else if (displayMode.redrawing() == DisplayMode.Redrawing.APPEND_ONLY && suggestions.size() > 1) {
             done = completeWithoutMenu(suggestions);
         } else {
             done = completeWord();

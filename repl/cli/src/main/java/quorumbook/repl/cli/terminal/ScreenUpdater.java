@@ -62,7 +62,7 @@ final class ScreenUpdater implements AutoCloseable {
         this.displayMode = displayMode;
         this.scrollArea = scrollArea;
         bottom = new BottomLine(terminal);
-        redrawsInPlace = displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+        redrawsInPlace = displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE;
         size = terminal.getSize();
         executor = DaemonThreads.scheduler("screen", 1);
         Future<?> unused =
@@ -291,7 +291,7 @@ final class ScreenUpdater implements AutoCloseable {
                 scrollArea.write(displayMode.displayText(Texts.of("{0} …", current.description())) + "\n");
             }
         } else {
-            String spin = displayMode.signs() == DisplayMode.Symbols.GLYPHS
+            String spin = displayMode.symbols() == DisplayMode.Symbols.GLYPHS
                     ? SPINNER.charAt(spinnerFrame++ % SPINNER.length()) + " "
                     : "";
             String seconds = elapsed.toSeconds() >= 2 ? " " + elapsed.toSeconds() + " s" : "";

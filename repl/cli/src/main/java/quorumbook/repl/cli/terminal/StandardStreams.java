@@ -14,7 +14,7 @@ final class StandardStreams {
         DisplayMode displayMode = DisplayMode.of(environment, output);
         return canEncodeGlyphs(System.getProperties())
                 ? displayMode
-                : new DisplayMode(displayMode.colours(), DisplayMode.Symbols.WORDS, displayMode.motion());
+                : new DisplayMode(displayMode.colours(), DisplayMode.Symbols.WORDS, displayMode.redrawing());
     }
 
     static boolean canEncodeGlyphs(Properties system) {

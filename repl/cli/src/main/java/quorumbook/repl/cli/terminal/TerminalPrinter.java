@@ -75,7 +75,7 @@ final class TerminalPrinter {
         scrollArea.lock.lock();
         try {
             updater.redrawIfResized();
-            boolean wraps = stream == Screen.Stream.OUT && displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+            boolean wraps = stream == Screen.Stream.OUT && displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE;
             scrollArea.write(wraps ? wrapping.wrap(clean, columns) : wrapping.takeUnfinished() + clean);
         } finally {
             scrollArea.lock.unlock();

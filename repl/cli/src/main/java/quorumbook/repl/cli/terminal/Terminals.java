@@ -139,7 +139,7 @@ final class Terminals {
         // With stty, each query of the window's size starts a process, which is too slow for a status line that is
         // redrawn constantly.
         return usesStty
-                ? new DisplayMode(displayMode.colours(), displayMode.signs(), DisplayMode.Redrawing.APPEND_ONLY)
+                ? new DisplayMode(displayMode.colours(), displayMode.symbols(), DisplayMode.Redrawing.APPEND_ONLY)
                 : displayMode;
     }
 

@@ -45,21 +45,21 @@ final class Canvas {
     }
 
     /** Like {@link #put}, but replaces lines and symbols with ASCII if the terminal's settings require that. */
-    int draw(int x, int y, TextStyle style, String signs) {
+    int draw(int x, int y, TextStyle style, String symbols) {
         StringBuilder shown = new StringBuilder();
-        for (int at = 0; at < signs.length(); at++) {
-            char sign = signs.charAt(at);
-            boolean isReplaced = displayMode.signs() == DisplayMode.Symbols.WORDS && SYMBOLS.indexOf(sign) >= 0;
-            shown.append(isReplaced ? ASCII.charAt(SYMBOLS.indexOf(sign)) : sign);
+        for (int at = 0; at < symbols.length(); at++) {
+            char symbol = symbols.charAt(at);
+            boolean isReplaced = displayMode.symbols() == DisplayMode.Symbols.WORDS && SYMBOLS.indexOf(symbol) >= 0;
+            shown.append(isReplaced ? ASCII.charAt(SYMBOLS.indexOf(symbol)) : symbol);
         }
         return put(x, y, style, shown.toString());
     }
 
     /** Draws one cell of a vertical line, which passes behind text and crosses horizontal lines. */
-    void drawBehind(int x, int y, TextStyle style, String sign) {
+    void drawBehind(int x, int y, TextStyle style, String symbol) {
         StyledText cell = line(y, x + 1).get(x);
         if (cell.equals(BLANK)) {
-            draw(x, y, style, sign);
+            draw(x, y, style, symbol);
         } else if (cell.text().equals("─")) {
             draw(x, y, style, "┼");
         }

@@ -9,7 +9,7 @@ import quorumbook.repl.input.JavaScanner;
 public final class CodeWrapping {
     private static final String INDENT = "    ";
     private static final String QUOTES = "\"\"\"";
-    private static final String CONTINUED = " \\";
+    private static final String CONTINUATION_SUFFIX = " \\";
 
     private CodeWrapping() {}
 
@@ -18,9 +18,9 @@ public final class CodeWrapping {
         boolean inTextBlock = false;
         for (String line : code.lines().toList()) {
             // Do not wrap the content of a text block, or a command that cannot be continued on a second line.
-            boolean isWhole =
+            boolean isUnbreakable =
                     (inTextBlock && !line.stripLeading().startsWith(QUOTES)) || line.matches("(?:zk |/\\w|[{>]).*");
-            lines.addAll(isWhole ? List.of(line) : wrapped(line, width));
+            lines.addAll(isUnbreakable ? List.of(line) : wrapped(line, width));
             inTextBlock ^= line.split(QUOTES, -1).length % 2 == 0;
         }
         return String.join("\n", lines);
@@ -33,12 +33,12 @@ public final class CodeWrapping {
         List<String> lines = new ArrayList<>();
         String rest = line;
         while (Columns.of(rest) > width) {
-            Break at = bestBreak(rest, width - (isTool ? CONTINUED.length() : 0), isTool, inBlock);
+            Break at = bestBreak(rest, width - (isTool ? CONTINUATION_SUFFIX.length() : 0), isTool, inBlock);
             String prefix = at.inComment() ? margin + "// " : margin + INDENT;
             if (at.index() <= prefix.length() + INDENT.length()) {
                 break;
             }
-            lines.add(rest.substring(0, at.index()).stripTrailing() + (isTool ? CONTINUED : ""));
+            lines.add(rest.substring(0, at.index()).stripTrailing() + (isTool ? CONTINUATION_SUFFIX : ""));
             rest = prefix + rest.substring(at.index()).stripLeading();
         }
         lines.add(rest);
@@ -55,7 +55,8 @@ public final class CodeWrapping {
         Break best = new Break(0, false, 0);
         int depth = 0;
         int first = line.stripLeading().startsWith(QUOTES) ? line.indexOf(QUOTES) + QUOTES.length() : 0;
-        // A tool's command can be scanned as Java to find its quotes. Its slashes are removed first, or the // of a URL would begin a
+        // A tool's command can be scanned as Java to find its quotes. Its slashes are removed first, or the // of a URL
+        // would begin a
         // comment.
         String scanned = " ".repeat(first) + (isTool ? line.replace('/', ' ') : line).substring(first);
         Iterator<JavaScanner.Region> regions = JavaScanner.regions(scanned).iterator();

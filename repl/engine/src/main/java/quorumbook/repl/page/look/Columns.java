@@ -31,14 +31,14 @@ public final class Columns {
             return text;
         }
         int room = Math.max(0, columns - of(ellipsis));
-        int taken = 0;
+        int usedColumns = 0;
         int end = 0;
         while (end < text.length()) {
             int point = text.codePointAt(end);
-            if (taken + of(point) > room) {
+            if (usedColumns + of(point) > room) {
                 break;
             }
-            taken += of(point);
+            usedColumns += of(point);
             end += Character.charCount(point);
         }
         return text.substring(0, end) + ellipsis;

@@ -5,7 +5,7 @@ import quorumbook.labs.machine.Platform;
 import quorumbook.repl.i18n.Translator;
 
 /** How output is displayed: with or without colours, symbols and redrawing. It is determined once, from the environment. */
-public record DisplayMode(Colours colours, Symbols signs, Redrawing motion) {
+public record DisplayMode(Colours colours, Symbols symbols, Redrawing redrawing) {
     /** The maximum width of prose. With longer lines it is hard to find the start of the next line. */
     public static final int PROSE_COLUMNS = 100;
 
@@ -54,13 +54,13 @@ public record DisplayMode(Colours colours, Symbols signs, Redrawing motion) {
 
     /** Whether the output is formatted for a screen reader, with a sentence for each table row instead of columns. */
     public boolean isForScreenReader() {
-        return signs == Symbols.WORDS && motion == Redrawing.APPEND_ONLY;
+        return symbols == Symbols.WORDS && redrawing == Redrawing.APPEND_ONLY;
     }
 
     /** Translates the text, and replaces its symbols with words if these settings require that. */
     public String displayText(String text) {
         String translated = Translator.current().value(text);
-        return signs == Symbols.WORDS ? Glyphs.inWords(translated) : translated;
+        return symbols == Symbols.WORDS ? Glyphs.inWords(translated) : translated;
     }
 
     private static boolean isSet(Map<String, String> environment, String name) {

@@ -23,23 +23,24 @@ final class FigureRows {
     private final Figure figure;
     private final DisplayMode displayMode;
     private final int width;
-    private final FigureWords words;
+    private final FigureWords description;
     private final List<Row> rows = new ArrayList<>();
 
     private FigureRows(Figure figure, DisplayMode displayMode, int width) {
         this.figure = figure.withTexts(text -> displayMode.displayText(EscapeFilter.escapeControls(text)));
         this.displayMode = displayMode;
         this.width = width;
-        this.words = new FigureWords(this.figure, Translator.current());
+        this.description = new FigureWords(this.figure, Translator.current());
     }
 
     static List<Row> of(Figure figure, DisplayMode displayMode, int width) {
         FigureRows renderer = new FigureRows(figure, displayMode, width);
-        renderer.addLeading(Wrapping.rows(List.of(new StyledText(TextStyle.STRONG, renderer.words.title())), width, 0));
+        renderer.addLeading(
+                Wrapping.rows(List.of(new StyledText(TextStyle.STRONG, renderer.description.title())), width, 0));
         boolean isDrawn = !displayMode.isForScreenReader()
                 && (figure.kind() == Figure.Kind.LANES ? renderer.addLanes() : renderer.addFrames());
         if (!isDrawn) {
-            renderer.addWords();
+            renderer.addTextDescription();
         }
         return renderer.rows;
     }
@@ -57,9 +58,9 @@ final class FigureRows {
         List<Row> head = beside(List.of(), drawing.head(), column);
         addLeading(List.of(Row.EMPTY));
         addLeading(head);
-        for (int step = 0; step < steps(); step++) {
+        for (int step = 0; step < stepCount(); step++) {
             List<Row> caption = caption(step, isBeside ? column - GAP : width);
-            int height = Math.max(caption.size(), drawing.step(step, 0).size()) + (step < steps() - 1 ? 1 : 0);
+            int height = Math.max(caption.size(), drawing.step(step, 0).size()) + (step < stepCount() - 1 ? 1 : 0);
             addStep(
                     isBeside
                             ? beside(caption, drawing.step(step, height), column)
@@ -80,7 +81,7 @@ final class FigureRows {
         RowsDrawing drawing = fitting.get();
         int captionWidth = Math.min(WIDEST_CAPTION, width - GAP - widthOf(drawing));
         addLeading(drawing.legend());
-        for (int step = 0; step < steps(); step++) {
+        for (int step = 0; step < stepCount(); step++) {
             List<Row> frame = new FigureLayout(figure).changes(step)
                     ? drawing.frame(figure.frames().get(step))
                     : List.of();
@@ -94,10 +95,10 @@ final class FigureRows {
         return true;
     }
 
-    private void addWords() {
-        for (int step = 0; step < steps(); step++) {
+    private void addTextDescription() {
+        for (int step = 0; step < stepCount(); step++) {
             List<Row> all = new ArrayList<>(caption(step, width));
-            for (String change : words.changes(step)) {
+            for (String change : description.changes(step)) {
                 all.addAll(Wrapping.rows(
                         List.of(StyledText.plain(" ".repeat(INDENT) + "- " + change)), width, INDENT + 2));
             }
@@ -105,7 +106,7 @@ final class FigureRows {
         }
     }
 
-    private int steps() {
+    private int stepCount() {
         return figure.frames().size();
     }
 

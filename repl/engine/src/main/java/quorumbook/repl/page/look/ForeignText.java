@@ -26,10 +26,10 @@ public final class ForeignText {
         return replace(new EscapeFilter(DisplayMode.Colours.OFF).filter(text), ForeignText::isMalformed, REPLACEMENT);
     }
 
-    /** The first {@code kept} code points, and an ellipsis if there are more. */
-    public static String cut(String text, int kept) {
-        boolean fits = text.codePointCount(0, text.length()) <= kept;
-        return fits ? text : text.substring(0, text.offsetByCodePoints(0, kept)) + "…";
+    /** The first {@code maxCodePoints} code points, and an ellipsis if there are more. */
+    public static String cut(String text, int maxCodePoints) {
+        boolean fits = text.codePointCount(0, text.length()) <= maxCodePoints;
+        return fits ? text : text.substring(0, text.offsetByCodePoints(0, maxCodePoints)) + "…";
     }
 
     private static String replace(String text, IntPredicate unwanted, char replacement) {

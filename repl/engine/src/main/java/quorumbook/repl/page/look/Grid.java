@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Renders a table as terminal rows. If the window is too narrow, the widest columns shrink and their cells wrap. */
 final class Grid {
-    private static final int NARROWEST = 6;
+    private static final int MIN_COLUMN_WIDTH = 6;
 
     private final List<List<StyledText>> header;
     private final List<List<List<StyledText>>> rows;
@@ -36,27 +36,28 @@ final class Grid {
     List<Row> rows(DisplayMode displayMode, int width) {
         int fullWidth =
                 IntStream.of(widths(Integer.MAX_VALUE)).sum() + (columnCount() - 1) * separator.between.length();
-        boolean isTooNarrow = width < Math.min(fullWidth, columnCount() * (NARROWEST + separator.between.length()));
+        boolean isTooNarrow =
+                width < Math.min(fullWidth, columnCount() * (MIN_COLUMN_WIDTH + separator.between.length()));
         if (displayMode.isForScreenReader() || isTooNarrow) {
             return asSentences(width);
         }
         int[] widths = widths(width);
-        List<Row> drawn = new ArrayList<>();
+        List<Row> output = new ArrayList<>();
         if (!header.isEmpty()) {
-            draw(header, widths, displayMode, drawn);
+            draw(header, widths, displayMode, output);
             if (separator == Separator.LINES) {
-                drawn.add(rule(widths, displayMode));
+                output.add(rule(widths, displayMode));
             }
         }
         for (List<List<StyledText>> row : rows) {
             if (isHeading(row)) {
                 List<Row> heading = Wrapping.rows(row.get(0), width, 0);
-                drawn.addAll(heading.isEmpty() ? List.of(Row.EMPTY) : heading);
+                output.addAll(heading.isEmpty() ? List.of(Row.EMPTY) : heading);
             } else {
-                draw(row, widths, displayMode, drawn);
+                draw(row, widths, displayMode, output);
             }
         }
-        return drawn;
+        return output;
     }
 
     private boolean isHeading(List<List<StyledText>> row) {
@@ -73,7 +74,7 @@ final class Grid {
 
     /** Renders each row as a sentence, such as "server: zk1; role: leader", for a screen reader or a very narrow window. */
     private List<Row> asSentences(int width) {
-        List<Row> spoken = new ArrayList<>();
+        List<Row> sentenceRows = new ArrayList<>();
         for (List<List<StyledText>> row : rows) {
             List<StyledText> sentence = new ArrayList<>();
             for (int i = 0; i < row.size(); i++) {
@@ -89,9 +90,9 @@ final class Grid {
                 }
                 sentence.addAll(row.get(i));
             }
-            spoken.addAll(Wrapping.rows(sentence, width, 2));
+            sentenceRows.addAll(Wrapping.rows(sentence, width, 2));
         }
-        return spoken;
+        return sentenceRows;
     }
 
     private int[] widths(int width) {
@@ -115,7 +116,7 @@ final class Grid {
     private static void narrow(int[] widths, int room, int[] minimums) {
         while (IntStream.of(widths).sum() > room) {
             OptionalInt widest = IntStream.range(0, widths.length)
-                    .filter(i -> widths[i] > Math.max(NARROWEST, minimums[i]))
+                    .filter(i -> widths[i] > Math.max(MIN_COLUMN_WIDTH, minimums[i]))
                     .reduce((one, other) -> widths[other] >= widths[one] ? other : one);
             if (widest.isEmpty()) {
                 return;
@@ -130,14 +131,14 @@ final class Grid {
         }
     }
 
-    private void draw(List<List<StyledText>> row, int[] widths, DisplayMode displayMode, List<Row> drawn) {
+    private void draw(List<List<StyledText>> row, int[] widths, DisplayMode displayMode, List<Row> output) {
         List<List<Row>> cells = new ArrayList<>();
         for (int i = 0; i < row.size(); i++) {
             cells.add(Wrapping.rows(row.get(i), widths[i], 0));
         }
         int height = cells.stream().mapToInt(List::size).max().orElse(0);
         for (int line = 0; line < height; line++) {
-            drawn.add(line(cells, line, widths, displayMode));
+            output.add(line(cells, line, widths, displayMode));
         }
     }
 

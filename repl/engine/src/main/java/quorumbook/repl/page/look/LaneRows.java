@@ -16,11 +16,11 @@ final class LaneRows {
     private LaneRows() {}
 
     static List<Row> of(Part.Lanes lanes, DisplayMode displayMode, int width) {
-        boolean drawn = displayMode.signs() == DisplayMode.Symbols.GLYPHS
-                && displayMode.motion() == DisplayMode.Redrawing.IN_PLACE;
+        boolean drawsDiagram = displayMode.symbols() == DisplayMode.Symbols.GLYPHS
+                && displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE;
         List<Row> rows = new ArrayList<>();
         for (Part.LaneRow row : lanes.rows()) {
-            if (drawn && fits(row, displayMode, width)) {
+            if (drawsDiagram && fits(row, displayMode, width)) {
                 draw(row, displayMode, width, rows);
             } else if (!row.lead().isEmpty()) {
                 List<StyledText> words = Stream.concat(row.lead().stream(), row.text().stream())

@@ -33,8 +33,8 @@ final class LanesDrawing {
         List<Figure.Row> lanes = layout.laneHeads();
         for (int lane = 0; lane < lanes.size(); lane++) {
             Figure.Row head = lanes.get(lane);
-            int below = centred(canvas, x(lane), 0, laneWidth - 1, new StyledText(TextStyle.STRONG, head.name()));
-            centred(
+            int below = writeCentred(canvas, x(lane), 0, laneWidth - 1, new StyledText(TextStyle.STRONG, head.name()));
+            writeCentred(
                     canvas,
                     x(lane),
                     below,
@@ -62,11 +62,11 @@ final class LanesDrawing {
         int room = Math.min(width, Math.max(2 * laneWidth, 26));
         switch (event.type()) {
             case MESSAGE, LOST_MESSAGE -> message(canvas, event, y);
-            case NOTE -> centred(canvas, x, y, room, new StyledText(TextStyle.CODE, "[" + event.label() + "]"));
+            case NOTE -> writeCentred(canvas, x, y, room, new StyledText(TextStyle.CODE, "[" + event.label() + "]"));
             case STATUS -> {
                 TextStyle style =
                         RowsDrawing.style(happening.lanes().get(event.lane()).role());
-                centred(canvas, x, y, room, new StyledText(style, "(" + FigureWords.status(event) + ")"));
+                writeCentred(canvas, x, y, room, new StyledText(style, "(" + FigureWords.status(event) + ")"));
             }
         }
     }
@@ -86,7 +86,7 @@ final class LanesDrawing {
         boolean isInline = length + 5 <= Math.abs(nearest - from);
         int y = isInline
                 ? top
-                : centred(canvas, (left + right + 1) / 2, top, width, new StyledText(style, event.label()));
+                : writeCentred(canvas, (left + right + 1) / 2, top, width, new StyledText(style, event.label()));
         canvas.draw(left, y, style, "─".repeat(right - left + 1));
         canvas.draw(from, y, style, from == left ? "├" : from == right ? "┤" : "┼");
         tips.forEach(tip -> canvas.draw(tip, y, style, isLost ? "✕" : tip > from ? "►" : "◄"));
@@ -97,7 +97,7 @@ final class LanesDrawing {
     }
 
     /** Writes the text centred on column {@code x}, and returns the row below it. */
-    private int centred(Canvas canvas, int x, int top, int room, StyledText text) {
+    private int writeCentred(Canvas canvas, int x, int top, int room, StyledText text) {
         int y = top;
         for (Row line : text.text().isEmpty() ? List.<Row>of() : Wrapping.rows(List.of(text), room, 0)) {
             int start = Math.max(0, Math.min(x - line.columns() / 2, width - line.columns()));

@@ -41,18 +41,18 @@ public enum Lexer {
     /** Splits the text into styled pieces, which concatenate to the original text. */
     public List<StyledText> runs(String text) {
         if (this == COMMAND) {
-            return words(text);
+            return highlightTokens(text);
         }
         return JavaScanner.regions(text).stream()
                 .flatMap(region -> switch (region.kind()) {
-                    case CODE -> words(region.in(text)).stream();
+                    case CODE -> highlightTokens(region.in(text)).stream();
                     case COMMENT -> Stream.of(new StyledText(TextStyle.COMMENT, region.in(text)));
                     case STRING, CHARACTER, TEXT_BLOCK -> Stream.of(new StyledText(TextStyle.STRING, region.in(text)));
                 })
                 .toList();
     }
 
-    private List<StyledText> words(String text) {
+    private List<StyledText> highlightTokens(String text) {
         List<StyledText> runs = new ArrayList<>();
         Matcher matcher = pattern.matcher(text);
         int end = 0;

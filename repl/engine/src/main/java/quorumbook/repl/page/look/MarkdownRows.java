@@ -75,7 +75,7 @@ final class MarkdownRows {
         if (node instanceof FencedCodeBlock code) {
             String language = code.getInfo().strip().split("\\s", 2)[0];
             boolean wraps = List.of("java", "kafka").contains(language)
-                    && displayMode.motion() != DisplayMode.Redrawing.APPEND_ONLY;
+                    && displayMode.redrawing() != DisplayMode.Redrawing.APPEND_ONLY;
             return code(
                     language,
                     wraps ? CodeWrapping.of(code.getLiteral(), width - CODE_MARGIN.length()) : code.getLiteral());
@@ -85,7 +85,7 @@ final class MarkdownRows {
         }
         if (node instanceof BlockQuote) {
             StyledText bar =
-                    new StyledText(TextStyle.FAINT, displayMode.signs() == DisplayMode.Symbols.GLYPHS ? "│ " : "> ");
+                    new StyledText(TextStyle.FAINT, displayMode.symbols() == DisplayMode.Symbols.GLYPHS ? "│ " : "> ");
             return withMargins(blocks(node, width - 2, Spacing.LOOSE), bar, bar);
         }
         if (node instanceof TableBlock table) {

@@ -16,7 +16,7 @@ public final class OutputWrapping {
             Pattern.compile("\\[?(?:[\\d-]{10}[ T])?\\d\\d:\\d\\d:\\d\\d.{0,30}?\\b(?:DEBUG|INFO|WARN|ERROR|FATAL)\\b");
     private static final Pattern AFTER_WORD = Pattern.compile("(?<= )(?! )");
 
-    private String unfinished = "";
+    private String unfinishedLine = "";
 
     /**
      * Wraps the next chunk of the stream. kafka-topics prints a topic's line field by field, so that line is buffered until it is complete.
@@ -27,7 +27,7 @@ public final class OutputWrapping {
         String lines = of(text.substring(0, end), width);
         String rest = text.substring(end);
         if (TOPIC.matcher(rest).lookingAt()) {
-            unfinished = rest;
+            unfinishedLine = rest;
             return lines;
         }
         return lines + rest;
@@ -35,8 +35,8 @@ public final class OutputWrapping {
 
     /** Returns the buffered incomplete line, and clears the buffer. */
     public String takeUnfinished() {
-        String text = unfinished;
-        unfinished = "";
+        String text = unfinishedLine;
+        unfinishedLine = "";
         return text;
     }
 
@@ -48,12 +48,12 @@ public final class OutputWrapping {
 
     private static String wrapped(String line, int width) {
         if (TOPIC.matcher(line).lookingAt()) {
-            return filled(AFTER_TOPIC_FIELD.split(line), width);
+            return wrapFields(AFTER_TOPIC_FIELD.split(line), width);
         }
-        return LOG_ENTRY.matcher(line).lookingAt() ? filled(AFTER_WORD.split(line), width) : line;
+        return LOG_ENTRY.matcher(line).lookingAt() ? wrapFields(AFTER_WORD.split(line), width) : line;
     }
 
-    private static String filled(String[] fields, int width) {
+    private static String wrapFields(String[] fields, int width) {
         StringBuilder rows = new StringBuilder();
         String row = "";
         for (String each : fields) {

@@ -18,9 +18,9 @@ public final class PageWriter {
     }
 
     public List<Row> rows(Page page, int width) {
-        int prose = Math.min(width, DisplayMode.PROSE_COLUMNS);
+        int proseWidth = Math.min(width, DisplayMode.PROSE_COLUMNS);
         List<Row> rows = new ArrayList<>();
-        page.parts().forEach(part -> rows.addAll(rows(part, prose, width)));
+        page.parts().forEach(part -> rows.addAll(rows(part, proseWidth, width)));
         return rows;
     }
 
@@ -31,20 +31,20 @@ public final class PageWriter {
                 .collect(Collectors.joining());
     }
 
-    private List<Row> rows(Part part, int prose, int width) {
+    private List<Row> rows(Part part, int proseWidth, int width) {
         if (part instanceof Part.Line line) {
-            return Wrapping.rows(runs(line), prose, line.indent());
+            return Wrapping.rows(runs(line), proseWidth, line.indent());
         }
         if (part instanceof Part.Markdown markdown) {
-            return new MarkdownRows(displayMode).rows(Translator.current().value(markdown.source()), prose);
+            return new MarkdownRows(displayMode).rows(Translator.current().value(markdown.source()), proseWidth);
         }
         if (part instanceof Part.Options options) {
-            return new MarkdownRows(displayMode).rows(options, prose);
+            return new MarkdownRows(displayMode).rows(options, proseWidth);
         }
         if (part instanceof Part.Verbatim verbatim) {
             TextStyle style = TextStyle.of(verbatim.tone());
             String text = Translator.current().value(verbatim.text()).stripTrailing();
-            if (displayMode.motion() == DisplayMode.Redrawing.IN_PLACE) {
+            if (displayMode.redrawing() == DisplayMode.Redrawing.IN_PLACE) {
                 text = verbatim.tone() == Tone.CODE ? CodeWrapping.of(text, width) : OutputWrapping.of(text, width);
             }
             return text.lines()
@@ -66,7 +66,7 @@ public final class PageWriter {
             return LaneRows.of(lanes, displayMode, width);
         }
         if (part instanceof Part.Drawing drawing) {
-            return FigureRows.of(drawing.figure(), displayMode, prose);
+            return FigureRows.of(drawing.figure(), displayMode, proseWidth);
         }
         return List.of(Row.EMPTY);
     }

@@ -24,7 +24,7 @@ final class RowsDrawing {
     private static final int MARGIN = 2;
     private static final int LONGEST_TRACK = 64;
     private static final int SHORTEST_TRACK = 40;
-    private static final TextStyle NEW = TextStyle.WARNING;
+    private static final TextStyle CHANGED_STYLE = TextStyle.WARNING;
 
     private final FigureLayout layout;
     private final Kind kind;
@@ -94,7 +94,8 @@ final class RowsDrawing {
     }
 
     private static void margin(Canvas canvas, Figure.Row row, int y) {
-        canvas.draw(0, y, NEW, row.change() == Change.NONE ? " " : row.change() == Change.REMOVED ? "✕" : "▸");
+        canvas.draw(
+                0, y, CHANGED_STYLE, row.change() == Change.NONE ? " " : row.change() == Change.REMOVED ? "✕" : "▸");
     }
 
     /** Draws the row's name and status, and returns the line on which its content begins. */
@@ -116,7 +117,9 @@ final class RowsDrawing {
         if (item.shape() == Figure.Shape.DISCARDED) {
             return TextStyle.BAD;
         }
-        return item.isNew() && row.role() != Role.AXIS ? NEW : isFaded(row) ? TextStyle.FAINT : TextStyle.PLAIN;
+        return item.isNew() && row.role() != Role.AXIS
+                ? CHANGED_STYLE
+                : isFaded(row) ? TextStyle.FAINT : TextStyle.PLAIN;
     }
 
     private void znode(Canvas canvas, Frame frame, Figure.Row row, int y) {
@@ -208,26 +211,26 @@ final class RowsDrawing {
                 .sorted(Comparator.comparingInt(Figure.Mark::at).reversed())
                 .toList();
         for (Figure.Mark mark : marks) {
-            TextStyle style = mark.isNew() ? NEW : TextStyle.GOOD;
+            TextStyle style = mark.isNew() ? CHANGED_STYLE : TextStyle.GOOD;
             int x = x(mark.at());
             int y = canvas.height();
             int length = Columns.of(mark.label()) + 1;
             for (int above = 0; above < y; above++) {
                 canvas.drawBehind(x, above, style, "│");
             }
-            boolean isLate = x + length >= width && x >= length;
-            canvas.draw(x, y, style, isLate ? "┘" : "└");
-            canvas.put(isLate ? x - length : x + 2, y, style, mark.label());
+            boolean isNearRightEdge = x + length >= width && x >= length;
+            canvas.draw(x, y, style, isNearRightEdge ? "┘" : "└");
+            canvas.put(isNearRightEdge ? x - length : x + 2, y, style, mark.label());
         }
     }
 
     private void groups(Canvas canvas, Frame frame, List<Integer> tops) {
         if (isNarrow) {
             for (Figure.Group group : frame.groups()) {
-                StyledText words =
-                        new StyledText(group.isNew() ? NEW : TextStyle.GOOD, FigureWords.group(group, frame));
-                Wrapping.rows(List.of(words), width - MARGIN, 2)
-                        .forEach(line -> canvas.put(MARGIN, canvas.height(), words.style(), line.text()));
+                StyledText groupText =
+                        new StyledText(group.isNew() ? CHANGED_STYLE : TextStyle.GOOD, FigureWords.group(group, frame));
+                Wrapping.rows(List.of(groupText), width - MARGIN, 2)
+                        .forEach(line -> canvas.put(MARGIN, canvas.height(), groupText.style(), line.text()));
             }
             return;
         }
@@ -240,7 +243,7 @@ final class RowsDrawing {
                 level = outline.level();
                 x = canvas.width() + 1;
             }
-            TextStyle style = outline.group().isNew() ? NEW : TextStyle.GOOD;
+            TextStyle style = outline.group().isNew() ? CHANGED_STYLE : TextStyle.GOOD;
             int top = tops.get(outline.first());
             int bottom = tops.get(outline.last());
             for (int y = top; y <= bottom; y++) {
@@ -252,26 +255,26 @@ final class RowsDrawing {
 
     /** The legend that explains the symbols in the figure's cells. */
     List<Row> legend() {
-        List<String> keys = new ArrayList<>();
+        List<String> entries = new ArrayList<>();
         layout.items().map(Item::shape).distinct().sorted().forEach(shape -> {
             switch (shape) {
-                case UNSAFE -> keys.add(key("( )", Texts.of("not yet safe")));
-                case DISCARDED -> keys.add(key("~ ~", Texts.of("discarded")));
+                case UNSAFE -> entries.add(legendEntry("( )", Texts.of("not yet safe")));
+                case DISCARDED -> entries.add(legendEntry("~ ~", Texts.of("discarded")));
                 case BOUNDARY ->
-                    keys.add(key(
-                            displayMode.signs() == DisplayMode.Symbols.WORDS ? "#" : "‖", Texts.of("a new segment")));
+                    entries.add(legendEntry(
+                            displayMode.symbols() == DisplayMode.Symbols.WORDS ? "#" : "‖", Texts.of("a new segment")));
                 default -> {}
             }
         });
         if (layout.items().anyMatch(item -> !item.epoch().isEmpty())) {
-            keys.add(key("@", "epoch"));
+            entries.add(legendEntry("@", "epoch"));
         }
-        return keys.isEmpty()
+        return entries.isEmpty()
                 ? List.of()
-                : Wrapping.rows(List.of(new StyledText(TextStyle.FAINT, String.join("   ", keys))), width, 0);
+                : Wrapping.rows(List.of(new StyledText(TextStyle.FAINT, String.join("   ", entries))), width, 0);
     }
 
-    private static String key(String sign, String meaning) {
+    private static String legendEntry(String sign, String meaning) {
         return sign + " " + Translator.current().text(meaning);
     }
 }

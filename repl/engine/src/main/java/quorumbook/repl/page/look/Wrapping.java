@@ -9,7 +9,7 @@ import java.util.List;
  * It splits a word only if the word is wider than the row.
  */
 final class Wrapping {
-    private static final int NARROWEST = 4;
+    private static final int MIN_WIDTH = 4;
     private static final int JOINER = 0x200d;
     private static final String SEPARATORS = "(.,/";
     private static final String CLOSING = "，。、；：？！）」』】》〉”’…～·,.;:?!)]}%";
@@ -35,7 +35,7 @@ final class Wrapping {
         int safeIndent = Math.max(0, Math.min(indent, width / 2));
         List<Row> rows = new ArrayList<>();
         for (List<StyledText> line : lines(runs)) {
-            new Wrapping(line).wrap(Math.max(NARROWEST, width), safeIndent, rows);
+            new Wrapping(line).wrap(Math.max(MIN_WIDTH, width), safeIndent, rows);
         }
         return rows;
     }
@@ -74,7 +74,7 @@ final class Wrapping {
         int start = 0;
         int margin = rows.isEmpty() ? 0 : indent;
         do {
-            int end = end(start, Math.max(NARROWEST, width - margin));
+            int end = end(start, Math.max(MIN_WIDTH, width - margin));
             rows.add(row(margin, start, end));
             start = end;
             while (start < codePoints.length && codePoints[start] == ' ') {
@@ -86,11 +86,11 @@ final class Wrapping {
 
     /** The end index of the row that begins at {@code start}. */
     private int end(int start, int room) {
-        int taken = 0;
+        int usedColumns = 0;
         int lastBreak = -1;
         for (int i = start; i < codePoints.length; i++) {
-            taken += Columns.of(codePoints[i]);
-            if (taken > room) {
+            usedColumns += Columns.of(codePoints[i]);
+            if (usedColumns > room) {
                 if (codePoints[i] == ' ') {
                     return i;
                 }

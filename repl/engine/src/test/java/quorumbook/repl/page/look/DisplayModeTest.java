@@ -14,14 +14,14 @@ class DisplayModeTest {
     void aTerminalHasColoursAndMayRepaint() {
         DisplayMode displayMode = DisplayMode.of(Map.of("TERM", "xterm-256color"), Output.TERMINAL);
         assertThat(displayMode.colours()).isEqualTo(Colours.ON);
-        assertThat(displayMode.motion()).isEqualTo(Redrawing.IN_PLACE);
+        assertThat(displayMode.redrawing()).isEqualTo(Redrawing.IN_PLACE);
     }
 
     @Test
     void noColorTakesTheColoursAndNothingElse() {
         DisplayMode displayMode = DisplayMode.of(Map.of("TERM", "xterm", "NO_COLOR", "1"), Output.TERMINAL);
         assertThat(displayMode.colours()).isEqualTo(Colours.OFF);
-        assertThat(displayMode.motion()).isEqualTo(Redrawing.IN_PLACE);
+        assertThat(displayMode.redrawing()).isEqualTo(Redrawing.IN_PLACE);
     }
 
     @Test
@@ -35,24 +35,24 @@ class DisplayModeTest {
     void aDumbTerminalAndAPipeOnlyAppend() {
         DisplayMode dumb = DisplayMode.of(Map.of("TERM", "dumb"), Output.TERMINAL);
         assertThat(dumb.colours()).isEqualTo(Colours.OFF);
-        assertThat(dumb.motion()).isEqualTo(Redrawing.APPEND_ONLY);
+        assertThat(dumb.redrawing()).isEqualTo(Redrawing.APPEND_ONLY);
         DisplayMode pipe = DisplayMode.of(Map.of("TERM", "xterm"), Output.PIPE);
         assertThat(pipe.colours()).isEqualTo(Colours.OFF);
-        assertThat(pipe.motion()).isEqualTo(Redrawing.APPEND_ONLY);
+        assertThat(pipe.redrawing()).isEqualTo(Redrawing.APPEND_ONLY);
     }
 
     @Test
     void accessibleMeansWordsAndNoRepainting() {
         DisplayMode displayMode = DisplayMode.of(Map.of("TERM", "xterm", "ACCESSIBLE", "1"), Output.TERMINAL);
-        assertThat(displayMode.signs()).isEqualTo(Symbols.WORDS);
-        assertThat(displayMode.motion()).isEqualTo(Redrawing.APPEND_ONLY);
+        assertThat(displayMode.symbols()).isEqualTo(Symbols.WORDS);
+        assertThat(displayMode.redrawing()).isEqualTo(Redrawing.APPEND_ONLY);
         assertThat(displayMode.isForScreenReader()).isTrue();
     }
 
     @Test
     void accessibleCanBeSwitchedOff() {
         assertThat(DisplayMode.of(Map.of("TERM", "xterm", "ACCESSIBLE", "0"), Output.TERMINAL)
-                        .motion())
+                        .redrawing())
                 .isEqualTo(Redrawing.IN_PLACE);
     }
 
