@@ -71,7 +71,7 @@ class RecordedTimelinesTest {
     /** A failed check names its first moment at the prompt, and a report links to any of its moments. */
     private static void assertShowsBreak(Timeline timeline, Page page, ClaimViolation broken) {
         List<Integer> numbers = timeline.moments().stream()
-                .filter(moment -> moment.broken().contains(broken.claim()))
+                .filter(moment -> moment.failedClaims().contains(broken.claim()))
                 .map(Moment::number)
                 .toList();
         assertThat(rows(page)).as(broken.claim()).containsKey(numbers.get(0));
@@ -93,8 +93,8 @@ class RecordedTimelinesTest {
                             .isAfter(moment.at().minus(Duration.ofSeconds(10))))
                     .map(Map.Entry::getValue);
             assertThat(nearby)
-                    .as("moment %d: %s", moment.number(), moment.words())
-                    .anyMatch(text -> text.contains(moment.words())
+                    .as("moment %d: %s", moment.number(), moment.description())
+                    .anyMatch(text -> text.contains(moment.description())
                             || (text.contains(proof.node().toString()) && text.contains(action)));
         }
     }

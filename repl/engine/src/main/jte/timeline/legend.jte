@@ -5,13 +5,13 @@
 @param HtmlTimeline view
 <ul class="legend">
     @for(var sign : view.drawing().signs())
-        <li><b aria-hidden="true">${String.valueOf(sign.glyph())}</b> ${sign.words()}</li>
+        <li><b aria-hidden="true">${String.valueOf(sign.glyph())}</b> ${sign.legendText()}</li>
     @endfor
 </ul>
 <ul class="legend">
     @for(var state : view.drawing().states())
         @if(state != State.IS_THERE)
-            <li><svg aria-hidden="true"><line class="${Drawing.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.words()}</li>
+            <li><svg aria-hidden="true"><line class="${Drawing.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.description()}</li>
         @endif
     @endfor
     @if(view.timeline().faults().stream().anyMatch(fault -> !fault.lanes().isEmpty()))

@@ -8,11 +8,11 @@
 <tbody>
 @for(var moment : view.timeline().moments())
     !{var start = rowStarts.get(moment.number());}
-    <tr id="${view.naming().row(moment)}">
-        <th scope="row" class="number">@if(start == null)${moment.number()}@else<a href="#${view.naming().mark(start)}">${moment.number()}</a>@endif</th>
+    <tr id="${view.naming().tableRowId(moment)}">
+        <th scope="row" class="number">@if(start == null)${moment.number()}@else<a href="#${view.naming().pictureRowId(start)}">${moment.number()}</a>@endif</th>
         <td class="number">${view.time(moment.number())}</td>
         <td>${view.laneNames(moment)}</td>
-        <td class="what">${moment.words()}@for(var claim : moment.broken())${" "}<strong class="broken">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor</td>
+        <td class="what">${moment.description()}@for(var claim : moment.failedClaims())${" "}<strong class="broken">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor</td>
     </tr>
 @endfor
 </tbody>

@@ -14,7 +14,7 @@
 </head>
 <body>
 <a class="skip" href="#moments">${Texts.of("To the list of moments")}</a>
-<header><h1>${page.title()}</h1><p class="about">${page.view().about()}</p></header>
+<header><h1>${page.title()}</h1><p class="about">${page.view().introduction()}</p></header>
 <main>
     @template.timeline.picture(page.view())
     <section aria-labelledby="signs"><h2 id="signs">${Texts.of("What the signs mean")}</h2>@template.timeline.legend(page.view())</section>

@@ -9,14 +9,14 @@
 <tbody>
 @for(var fault : view.timeline().faults())
     <tr>
-        <th scope="row">${Texts.of("fault")}</th><td>${fault.words()}</td>
+        <th scope="row">${Texts.of("fault")}</th><td>${fault.faultName()}</td>
         <td class="number">${view.time(fault.from())}</td><td class="number">${fault.to() > last ? Texts.of("the end") : view.time(fault.to())}</td>
     </tr>
 @endfor
 @for(var stretch : view.timeline().states())
     @if(stretch.state() != State.IS_THERE)
         <tr>
-            <th scope="row">${stretch.lane().name()}</th><td>${stretch.state().words()}</td>
+            <th scope="row">${stretch.lane().name()}</th><td>${stretch.state().description()}</td>
             <td class="number">${view.time(stretch.from())}</td><td class="number">${stretch.to() > last ? Texts.of("the end") : view.time(stretch.to())}</td>
         </tr>
     @endif

@@ -14,7 +14,7 @@
     @if(part.isDrawn())
         !{var view = part.drawing();}
         <h3>${Texts.of("Timeline")}</h3>
-        <p class="about">${view.about()}</p>
+        <p class="about">${view.introduction()}</p>
         ${Templates.include("timeline/picture.jte", view)}
         ${Templates.include("timeline/legend.jte", view)}
         <details><summary>${Texts.of("Every moment in words")}</summary>${Templates.include("timeline/moments.jte", view)}</details>

@@ -63,7 +63,7 @@ public final class SessionReplicas {
     List<Event> events() {
         readIf(true);
         return discardedRecords().stream()
-                .<Event>map(each -> Timeline.DISCARDED.of(each.broker()).event(each.at(), each.sentence()))
+                .<Event>map(each -> Timeline.LOG_TRUNCATION.of(each.broker()).event(each.at(), each.sentence()))
                 .toList();
     }
 

@@ -128,7 +128,7 @@ public final class ScreenVerdict {
                         reservedQuoteRows
                                 + Math.max(0, remainingRows - example.lines().size())))
                 .sorted(Comparator.comparingInt(quote -> quote.source().line()))
-                .forEach(line -> Verdicts.row(page, line.place(), Span.code(line.text())));
+                .forEach(line -> Verdicts.row(page, line.location(), Span.code(line.text())));
         return page.page(footer).build();
     }
 
@@ -143,7 +143,7 @@ public final class ScreenVerdict {
     private Page reasons(Judged failed, int detailRows) {
         Page.Builder page = Page.builder();
         heading(page, failed);
-        explain(page, failed, details.first(detailRows));
+        explain(page, failed, details.limitedTo(detailRows));
         return page.build();
     }
 

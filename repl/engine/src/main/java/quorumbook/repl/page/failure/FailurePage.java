@@ -70,7 +70,7 @@ public record FailurePage(
                             rows.stream().flatMap(row -> row.source().stream()).toList()),
                     StatePanel.of(episode.writes(), rows),
                     details,
-                    CallBars.at(history, check.events()),
+                    CallBars.ofFailure(history, check.events()),
                     firstShown(episode, rows));
         });
     }

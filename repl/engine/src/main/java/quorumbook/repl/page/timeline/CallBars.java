@@ -26,10 +26,10 @@ public final class CallBars {
 
     private final List<Call> calls;
     private final List<Integer> times;
-    private final int omitted;
+    private final int omittedCount;
 
-    private CallBars(List<Call> all) {
-        this.calls = all.stream()
+    private CallBars(List<Call> allCalls) {
+        this.calls = allCalls.stream()
                 .sorted(Comparator.comparing(Call::role).thenComparing(Call::end, Comparator.reverseOrder()))
                 .limit(MAX_BARS)
                 .sorted(Comparator.comparingInt(Call::start))
@@ -39,12 +39,12 @@ public final class CallBars {
                 .distinct()
                 .sorted()
                 .toList();
-        this.omitted = all.size() - calls.size();
+        this.omittedCount = allCalls.size() - calls.size();
     }
 
     /** The bars of the conflicting calls, or empty if the failure at these event indices is not about linearizability. */
-    public static Optional<CallBars> at(History history, List<Integer> failure) {
-        return ConflictingCalls.at(history, failure).map(conflict -> new CallBars(conflict.calls()));
+    public static Optional<CallBars> ofFailure(History history, List<Integer> failureIndices) {
+        return ConflictingCalls.at(history, failureIndices).map(conflict -> new CallBars(conflict.calls()));
     }
 
     public List<Call> calls() {
@@ -52,14 +52,14 @@ public final class CallBars {
     }
 
     public String heading() {
-        return omitted == 0
+        return omittedCount == 0
                 ? Texts.of("No order fits these calls (time runs to the right, not to scale):")
-                : Texts.of("No order fits these calls and {0} more (time runs to the right):", omitted);
+                : Texts.of("No order fits these calls and {0} more (time runs to the right):", omittedCount);
     }
 
-    /** The horizontal position of a call's start or end, from 0 to {@code last}. */
-    public int position(int time, int last) {
-        return times.indexOf(time) * last / Math.max(1, times.size() - 1);
+    /** The horizontal position of a call's start or end, from 0 to {@code lastPosition}. */
+    public int position(int time, int lastPosition) {
+        return times.indexOf(time) * lastPosition / Math.max(1, times.size() - 1);
     }
 
     public static String workers(Call call) {

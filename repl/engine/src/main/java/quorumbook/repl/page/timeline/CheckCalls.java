@@ -44,7 +44,7 @@ final class CheckCalls {
      */
     List<String> lines() {
         return calls.stream()
-                .flatMap(call -> exampleInPlaceOfArgument(call).stream()
+                .flatMap(call -> lessonNameUsedInsteadOfArgument(call).stream()
                         .map(name -> Message.of(
                                 "{0}, but your code used {1} from the lesson. Use the method's parameter instead.",
                                 withWorker(call, text(call)), name)))
@@ -80,7 +80,7 @@ final class CheckCalls {
      * The path or topic from the lesson that the program used instead of the call's argument, if any. The argument is the same name with a
      * suffix.
      */
-    private Optional<String> exampleInPlaceOfArgument(Event.CallStarted call) {
+    private Optional<String> lessonNameUsedInsteadOfArgument(Event.CallStarted call) {
         return phase.given().values().values().stream()
                 .filter(name -> call.java().contains('"' + name + '-'))
                 .filter(name -> isNamedIn(namesUsedIn(call), name)
@@ -131,7 +131,7 @@ final class CheckCalls {
                 .filter(MethodInvocationTree.class::isInstance)
                 .map(tree -> ((MethodInvocationTree) tree).getArguments())
                 .findFirst()
-                .map(all -> all.stream().map(CheckCalls::argument).collect(Collectors.joining(", ")))
+                .map(all -> all.stream().map(CheckCalls::formatArgument).collect(Collectors.joining(", ")))
                 .orElse("…");
         return call.method() + "(" + arguments + ")";
     }
@@ -140,7 +140,7 @@ final class CheckCalls {
      * Shows literals and collections. Other arguments, such as a handler or a data source, become "…": their code would not help the
      * learner.
      */
-    private static String argument(Tree tree) {
+    private static String formatArgument(Tree tree) {
         if (tree instanceof LiteralTree literal && literal.getValue() instanceof String text) {
             return '"' + OutputText.cut(text, MAX_ARGUMENT) + '"';
         }

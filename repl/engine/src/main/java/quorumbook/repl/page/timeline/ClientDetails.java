@@ -18,22 +18,22 @@ import quorumbook.labs.text.Texts;
 /** Describes the workers' Kafka clients and threads in the phase in which a check failed. */
 final class ClientDetails {
     private final History history;
-    private final List<Event> named;
+    private final List<Event> failureEvents;
     private final Event failure;
     private final List<Event.Diagnostic> diagnostics;
 
     /**
-     * @param named the events at which the check failed, in their order
+     * @param failureEvents the events at which the check failed, in their order
      * @param diagnostics the diagnostics of the phase that failed
      */
-    ClientDetails(History history, List<Event> named, List<Event.Diagnostic> diagnostics) {
+    ClientDetails(History history, List<Event> failureEvents, List<Event.Diagnostic> diagnostics) {
         this.history = history;
-        this.named = named;
-        this.failure = named.get(named.size() - 1);
+        this.failureEvents = failureEvents;
+        this.failure = failureEvents.get(failureEvents.size() - 1);
         this.diagnostics = diagnostics;
     }
 
-    private <E extends Event.Diagnostic> List<E> all(Class<E> kind) {
+    private <E extends Event.Diagnostic> List<E> diagnosticsOfType(Class<E> kind) {
         return diagnostics.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
@@ -43,7 +43,7 @@ final class ClientDetails {
      */
     List<String> settings() {
         Set<String> workers = diagnostics.stream().map(Event.Diagnostic::worker).collect(Collectors.toSet());
-        List<Event.ClientCreated> created = all(Event.ClientCreated.class);
+        List<Event.ClientCreated> created = diagnosticsOfType(Event.ClientCreated.class);
         return ClientText.settings(
                 created.isEmpty()
                         ? history.all(Event.ClientCreated.class).stream()
@@ -55,7 +55,7 @@ final class ClientDetails {
     }
 
     List<String> calls() {
-        List<String> summary = ClientText.summary(all(Event.ClientCalled.class).stream()
+        List<String> summary = ClientText.summary(diagnosticsOfType(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().isAnyOf("report"))
                 .toList());
         // If the send of a lost record succeeded, the client's settings explain the loss, so no call is listed.
@@ -68,7 +68,7 @@ final class ClientDetails {
 
     /** The value and last send call of a record that a worker reported as acknowledged and that the failed check refers to. */
     private Optional<Map.Entry<String, Event.ClientCalled>> reportedSend() {
-        Set<Long> operations = named.stream()
+        Set<Long> operations = failureEvents.stream()
                 .filter(Event.Ended.class::isInstance)
                 .map(event -> ((Event.Ended) event).operation())
                 .collect(Collectors.toSet());
@@ -79,7 +79,7 @@ final class ClientDetails {
     }
 
     private Optional<Map.Entry<String, Event.ClientCalled>> sendOf(String worker, String value) {
-        return all(Event.ClientCalled.class).stream()
+        return diagnosticsOfType(Event.ClientCalled.class).stream()
                 .filter(each -> each.worker().equals(worker) && each.call().isAnyOf("send"))
                 .filter(each -> each.call().details().equals(value)
                         || each.call().records().stream()
@@ -98,10 +98,10 @@ final class ClientDetails {
     /** Describes where the workers' threads were. Workers with the same thread state share one text. */
     List<String> threads(Optional<Counterexample> example, int width) {
         Map<ThreadState, List<String>> workers = new LinkedHashMap<>();
-        all(Event.ThreadSeen.class).stream()
+        diagnosticsOfType(Event.ThreadSeen.class).stream()
                 .filter(each -> !each.thread().frames().isEmpty())
-                .filter(each ->
-                        example.map(steps -> steps.mayBeStuck(each.worker())).orElse(true))
+                .filter(each -> example.map(counterexample -> counterexample.mayBeStuck(each.worker()))
+                        .orElse(true))
                 .filter(each ->
                         !(failure instanceof Event.Called call) || call.worker().equals(each.worker()))
                 .forEach(each -> workers.computeIfAbsent(each.thread(), any -> new ArrayList<>())
@@ -111,8 +111,8 @@ final class ClientDetails {
                 .toList();
     }
 
-    Optional<String> worker() {
-        return all(Event.ClientCalled.class).stream()
+    Optional<String> firstCallingWorker() {
+        return diagnosticsOfType(Event.ClientCalled.class).stream()
                 .filter(each -> !each.call().isAnyOf("report"))
                 .map(Event.ClientCalled::worker)
                 .findFirst();

@@ -21,27 +21,27 @@ final class ClientMarks {
     private static final int MAX_OUTPUT_WIDTH = 120;
 
     private final LaneStates laneStates;
-    private final Map<Long, Event.Invoked> begun = new HashMap<>();
+    private final Map<Long, Event.Invoked> startsByOperation = new HashMap<>();
     private final Set<Integer> mergedStartIndices = new HashSet<>();
     private final Set<Long> mergedOperations = new HashSet<>();
 
     ClientMarks(List<Event> events, LaneStates laneStates) {
         this.laneStates = laneStates;
-        Map<Long, Integer> open = new HashMap<>();
-        int lastOther = -1;
+        Map<Long, Integer> startIndexByOperation = new HashMap<>();
+        int lastUnrelatedEventIndex = -1;
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
             if (event instanceof Event.Invoked invoked) {
-                begun.putIfAbsent(invoked.operation(), invoked);
-                open.putIfAbsent(invoked.operation(), index);
+                startsByOperation.putIfAbsent(invoked.operation(), invoked);
+                startIndexByOperation.putIfAbsent(invoked.operation(), index);
             } else if (event instanceof Event.Ended ended) {
-                Integer from = open.remove(ended.operation());
-                if (from != null && lastOther < from) {
+                Integer from = startIndexByOperation.remove(ended.operation());
+                if (from != null && lastUnrelatedEventIndex < from) {
                     mergedStartIndices.add(from);
                     mergedOperations.add(ended.operation());
                 }
             } else if (!(event instanceof Event.Output)) {
-                lastOther = index;
+                lastUnrelatedEventIndex = index;
             }
         }
     }
@@ -53,7 +53,7 @@ final class ClientMarks {
     /** The events in this event's timeline entry: the event itself and, if an operation's start was merged into it, that start. */
     List<Event> eventsShownWith(Event event) {
         return event instanceof Event.Ended ended && mergedOperations.contains(ended.operation())
-                ? List.of(begun.get(ended.operation()), ended)
+                ? List.of(startsByOperation.get(ended.operation()), ended)
                 : List.of(event);
     }
 
@@ -67,7 +67,7 @@ final class ClientMarks {
             return Optional.of(Mark.of(Lane.client(invoked.client()), Sign.REQUESTED, description));
         }
         if (event instanceof Event.Ended ended) {
-            return Optional.of(ended(ended));
+            return Optional.of(ofOperationEnd(ended));
         }
         if (event instanceof Event.SessionOpened opened) {
             String description = Message.of("you opened session 0x{0}", Long.toHexString(opened.session()));
@@ -149,8 +149,8 @@ final class ClientMarks {
         return Optional.empty();
     }
 
-    private Mark ended(Event.Ended ended) {
-        Event.Invoked invoked = begun.get(ended.operation());
+    private Mark ofOperationEnd(Event.Ended ended) {
+        Event.Invoked invoked = startsByOperation.get(ended.operation());
         if (invoked == null) {
             return Mark.of(
                     Lane.WORKBOOK, Sign.UNKNOWN, Message.of("operation {0} ended and never began", ended.operation()));

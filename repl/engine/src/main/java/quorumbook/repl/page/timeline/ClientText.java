@@ -133,19 +133,19 @@ final class ClientText {
 
     /** Counts the calls by source line and outcome, and lists the failed calls first. */
     static List<String> summary(List<Event.ClientCalled> calls) {
-        Map<ClientCall.Key, Event.ClientCalled> similar = new LinkedHashMap<>();
-        calls.forEach(each -> similar.merge(each.call().groupingKey(), each, Event.ClientCalled::followedBy));
+        Map<ClientCall.Key, Event.ClientCalled> mergedCalls = new LinkedHashMap<>();
+        calls.forEach(each -> mergedCalls.merge(each.call().groupingKey(), each, Event.ClientCalled::followedBy));
         boolean isPartial =
                 calls.stream().mapToLong(each -> each.call().times()).sum() >= MAX_CALLS / 2;
-        return similar.values().stream()
+        return mergedCalls.values().stream()
                 .map(Event.ClientCalled::call)
                 .sorted(Comparator.comparing(call -> call.state() != ClientCall.State.FAILED))
                 .map(call -> Message.of(
                         isPartial && call.times() > 1 ? "at least {0} × {1}" : "{0} × {1}",
                         call.times(),
-                        outcome(
+                        withOutcome(
                                 call,
-                                located(
+                                withSourceLine(
                                         call,
                                         call.isAnyOf(ClientCall.EMPTY_POLL)
                                                 ? Message.of("empty poll")
@@ -162,25 +162,25 @@ final class ClientText {
                 template,
                 OutputText.worker(send.worker()),
                 value,
-                located(send.call(), "send"),
+                withSourceLine(send.call(), "send"),
                 send.call().errorType());
     }
 
     static String call(ClientCall call) {
         String text = OutputText.cut(call.operation() + " " + call.details(), Integer.MAX_VALUE)
                 .strip();
-        String once = outcome(call, located(call, text));
-        return call.times() == 1 ? once : Message.of("{0} × {1}", call.times(), once);
+        String singleCallText = withOutcome(call, withSourceLine(call, text));
+        return call.times() == 1 ? singleCallText : Message.of("{0} × {1}", call.times(), singleCallText);
     }
 
-    private static String located(ClientCall call, String text) {
+    private static String withSourceLine(ClientCall call, String text) {
         return call.source()
                 .filter(line -> line.line() > 0)
                 .map(line -> Message.of("{0} (line {1})", text, line.line()))
                 .orElse(text);
     }
 
-    private static String outcome(ClientCall call, String text) {
+    private static String withOutcome(ClientCall call, String text) {
         String error = OutputText.cut(call.error(), Integer.MAX_VALUE);
         return switch (call.state()) {
             case OK -> text;

@@ -17,7 +17,7 @@ public final class Drawing {
     private static final int USUAL_ROWS = 28;
 
     private static final int LANES_WIDTH = 520;
-    private static final int NARROW_LANE = 26;
+    private static final int NARROW_LANE_WIDTH = 26;
     private static final int CHARACTER_WIDTH = 8;
 
     private final Timeline timeline;
@@ -33,10 +33,11 @@ public final class Drawing {
     }
 
     private static Summary summary(Timeline timeline) {
-        Summary key = Summary.of(timeline);
-        return key.ranked().size() <= USUAL_ROWS
-                ? key.withSize(USUAL_ROWS)
-                : key.withSize(Math.max(key.rowsOfAtLeast(Importance.DATA_LOSS), Math.min(USUAL_ROWS, key.size())));
+        Summary fullSummary = Summary.of(timeline);
+        return fullSummary.rankedRows().size() <= USUAL_ROWS
+                ? fullSummary.withSize(USUAL_ROWS)
+                : fullSummary.withSize(Math.max(
+                        fullSummary.rowsOfAtLeast(Importance.DATA_LOSS), Math.min(USUAL_ROWS, fullSummary.size())));
     }
 
     private static List<Lane> lanes(Timeline timeline, List<SummaryRow> rows) {
@@ -72,19 +73,19 @@ public final class Drawing {
         return lanes;
     }
 
-    public String coverage() {
-        return summary.coverage();
+    public String omissionsText() {
+        return summary.omissionsText();
     }
 
-    public boolean namesFit() {
-        return wideLane() * lanes.size() <= LANES_WIDTH;
+    public boolean laneNamesFit() {
+        return wideLaneWidth() * lanes.size() <= LANES_WIDTH;
     }
 
     public int laneWidth() {
-        return namesFit() ? wideLane() : NARROW_LANE;
+        return laneNamesFit() ? wideLaneWidth() : NARROW_LANE_WIDTH;
     }
 
-    private int wideLane() {
+    private int wideLaneWidth() {
         int longestName =
                 lanes.stream().mapToInt(lane -> lane.name().length()).max().orElse(0);
         return CHARACTER_WIDTH * (longestName + 2);
@@ -97,8 +98,8 @@ public final class Drawing {
         return starts;
     }
 
-    public static String kind(SummaryRow row) {
-        if (!row.broken().isEmpty()) {
+    public static String rowCssClass(SummaryRow row) {
+        if (!row.failedClaims().isEmpty()) {
             return "broken-row";
         }
         if (row.importance() == Importance.PHASE) {
@@ -112,7 +113,7 @@ public final class Drawing {
     }
 
     /** The CSS classes of the lane's vertical lines after the timeline entry with that number. */
-    public List<String> lines(Lane lane, int number) {
+    public List<String> lineCssClasses(Lane lane, int number) {
         List<String> lines = new ArrayList<>();
         if (timeline.hasFault(lane, number)) {
             lines.add("band");

@@ -24,15 +24,16 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     public record Line(Kind kind, Role role, String text) {}
 
     /** A line of code, truncated to fit one row, and the location by which the steps refer to it, such as "line 12". */
-    public record Quote(SourceLine source, String place, String text) {}
+    public record Quote(SourceLine source, String location, String text) {}
 
     /** Formats the failure at these event indices. Has no lines unless a fault search failed, or calls are not linearizable. */
-    public static ExampleText of(History history, List<Integer> failure, int rows) {
-        List<Line> bars = CallBars.at(history, failure).map(CallBars::lines).orElse(List.of());
-        int left = rows - bars.size();
-        Optional<StepColumns> steps = Counterexample.at(history, failure)
-                .filter(example -> bars.isEmpty() || left >= MIN_ROWS_ABOVE_BARS)
-                .map(example -> fitted(example, left));
+    public static ExampleText of(History history, List<Integer> failureIndices, int rows) {
+        List<Line> bars =
+                CallBars.ofFailure(history, failureIndices).map(CallBars::lines).orElse(List.of());
+        int remainingRows = rows - bars.size();
+        Optional<StepColumns> steps = Counterexample.at(history, failureIndices)
+                .filter(example -> bars.isEmpty() || remainingRows >= MIN_ROWS_ABOVE_BARS)
+                .map(example -> fitToRows(example, remainingRows));
         return new ExampleText(
                 Stream.concat(steps.stream().flatMap(columns -> columns.lines().stream()), bars.stream())
                         .toList(),
@@ -40,7 +41,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     }
 
     /** Reduces the number of steps until they fit in {@code rows} lines. A step may take several lines. */
-    private static StepColumns fitted(Counterexample example, int rows) {
+    private static StepColumns fitToRows(Counterexample example, int rows) {
         StepColumns columns = new StepColumns(example, rows);
         for (int steps = rows - 1; steps > 0 && columns.lines().size() > rows; steps--) {
             columns = new StepColumns(example, steps);

@@ -54,24 +54,26 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         }
     }
 
-    public FailureDetails first(int count) {
+    public FailureDetails limitedTo(int count) {
         return new FailureDetails(first(rows, count), worker);
     }
 
     /** @param failure the indices of the events at which the check failed */
     public static FailureDetails of(History history, List<Integer> failure, Size size) {
         List<Event> events = history.withoutOutput().events();
-        int last = failure.stream()
+        int lastFailureIndex = failure.stream()
                 .filter(index -> index >= 0 && index < events.size())
                 .reduce(Math::max)
                 .orElse(-1);
         // A failure before the trial began, such as a missing or wrong prediction, has nothing to do with the program.
-        if (last < history.lastNoted(History.TRIAL).orElse(0)) {
+        if (lastFailureIndex < history.lastNoted(History.TRIAL).orElse(0)) {
             return NONE;
         }
-        Instant phaseEnd =
-                phases(events.subList(last + 1, events.size())).findFirst().orElse(Instant.MAX);
-        Instant phaseBegin = phases(events.subList(0, last)).reduce(Instant.MIN, (earlier, later) -> later);
+        Instant phaseEnd = phaseStartTimes(events.subList(lastFailureIndex + 1, events.size()))
+                .findFirst()
+                .orElse(Instant.MAX);
+        Instant phaseBegin =
+                phaseStartTimes(events.subList(0, lastFailureIndex)).reduce(Instant.MIN, (earlier, later) -> later);
         Optional<Counterexample> example = Counterexample.at(history, failure);
         // Each case of a fault search starts new workers, which may reuse earlier workers' names. So use only the
         // output of this phase.
@@ -82,7 +84,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         ClientDetails clients = new ClientDetails(
                 history,
                 failure.stream()
-                        .filter(index -> index >= 0 && index <= last)
+                        .filter(index -> index >= 0 && index <= lastFailureIndex)
                         .sorted()
                         .map(events::get)
                         .toList(),
@@ -90,11 +92,11 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         .filter(event ->
                                 event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))
                         .toList());
-        List<Event.Output> exceptions = exceptions(output, history.part(0, last + 1), size);
+        List<Event.Output> exceptions = exceptions(output, history.part(0, lastFailureIndex + 1), size);
         List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
-        exceptions.forEach(each -> addException(rows, each, events.get(last), size));
-        callsSince(phaseBegin, events.get(last), history)
+        exceptions.forEach(each -> addException(rows, each, events.get(lastFailureIndex), size));
+        callsSince(phaseBegin, events.get(lastFailureIndex), history)
                 .forEach(call -> rows.add(new Row(Message.of("called"), call)));
         addClients(rows, clients, example, size);
         addGroup(
@@ -108,7 +110,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                 Stream.concat(exceptions.stream(), printed.stream())
                         .map(Event.Output::worker)
                         .findFirst()
-                        .or(clients::worker));
+                        .or(clients::firstCallingWorker));
     }
 
     private static List<String> callsSince(Instant begin, Event failure, History history) {
@@ -118,7 +120,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return new CheckCalls(new History(history.given(), phase), failure).lines();
     }
 
-    private static Stream<Instant> phases(List<Event> events) {
+    private static Stream<Instant> phaseStartTimes(List<Event> events) {
         return events.stream().filter(Event.Phase.class::isInstance).map(Event::at);
     }
 
@@ -165,11 +167,15 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         List<Event.Output> output =
                 all.stream().filter(each -> !isCausedByKill(each, untilFailure)).toList();
         List<Event.Output> unhandled = Stream.concat(
-                        last(output, Set.of(Kind.CALL)).filter(thrown -> !returnedSince(thrown, untilFailure)).stream(),
-                        last(output, Set.of(Kind.CALLBACK, Kind.THREAD, Kind.TASK)).stream())
+                        lastException(output, Set.of(Kind.CALL))
+                                .filter(thrown -> !returnedSince(thrown, untilFailure))
+                                .stream(),
+                        lastException(output, Set.of(Kind.CALLBACK, Kind.THREAD, Kind.TASK)).stream())
                 .limit(size == Size.SCREEN ? 1 : 2)
                 .toList();
-        return unhandled.isEmpty() ? last(output, Set.of(Kind.CAUGHT)).stream().toList() : unhandled;
+        return unhandled.isEmpty()
+                ? lastException(output, Set.of(Kind.CAUGHT)).stream().toList()
+                : unhandled;
     }
 
     /** Whether the trial killed that worker, and the exception only reports a lost connection, an expired session or an interrupt. */
@@ -189,7 +195,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         && call.at().isAfter(thrown.at()));
     }
 
-    private static Optional<Event.Output> last(List<Event.Output> output, Set<Kind> kinds) {
+    private static Optional<Event.Output> lastException(List<Event.Output> output, Set<Kind> kinds) {
         return output.stream()
                 .filter(event -> kinds.contains(event.entry().kind())
                         && !event.entry().exception().isEmpty())

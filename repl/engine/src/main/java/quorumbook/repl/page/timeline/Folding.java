@@ -14,11 +14,11 @@ final class Folding {
     private final Timeline timeline;
     private final List<Moment> moments = new ArrayList<>();
     /** The new number of each old moment, by the moment's index. The last element is the new number for the end of the timeline. */
-    private final int[] numbers;
+    private final int[] newNumbers;
 
     private Folding(Timeline timeline) {
         this.timeline = timeline;
-        this.numbers = new int[timeline.moments().size() + 1];
+        this.newNumbers = new int[timeline.moments().size() + 1];
     }
 
     static Timeline of(Timeline timeline) {
@@ -30,17 +30,17 @@ final class Folding {
         int from = 0;
         while (from < all.size()) {
             int to = from;
-            while (to < all.size() && all.get(to).isOrdinary()) {
+            while (to < all.size() && all.get(to).isRoutineSuccess()) {
                 to++;
             }
             int next = to - from >= MIN_MERGED ? to : from + 1;
             moments.add(merged(all.subList(from, next)));
             for (int each = from; each < next; each++) {
-                numbers[each] = moments.size();
+                newNumbers[each] = moments.size();
             }
             from = next;
         }
-        numbers[all.size()] = moments.size() + 1;
+        newNumbers[all.size()] = moments.size() + 1;
         return new Timeline(
                 timeline.lanes(),
                 moments,
@@ -50,37 +50,39 @@ final class Folding {
                         .toList(),
                 timeline.faults().stream()
                         .map(each -> new FaultInterval(
-                                each.words(), each.lanes(), newNumber(each.from()), newNumber(each.to())))
+                                each.faultName(), each.lanes(), newNumber(each.from()), newNumber(each.to())))
                         .toList());
     }
 
     private int newNumber(int oldNumber) {
-        return numbers[Math.min(oldNumber, numbers.length) - 1];
+        return newNumbers[Math.min(oldNumber, newNumbers.length) - 1];
     }
 
-    private Moment merged(List<Moment> run) {
-        Moment first = run.get(0);
+    private Moment merged(List<Moment> series) {
+        Moment first = series.get(0);
         int number = moments.size() + 1;
-        if (run.size() == 1) {
-            return new Moment(number, first.at(), first.marks(), first.events(), first.broken());
+        if (series.size() == 1) {
+            return new Moment(number, first.at(), first.marks(), first.events(), first.failedClaims());
         }
         Map<Lane, Mark> marks = new LinkedHashMap<>();
         List<Event> events = new ArrayList<>();
-        for (Moment moment : run) {
+        for (Moment moment : series) {
             moment.marks().forEach(mark -> marks.put(mark.lane(), mark));
             events.addAll(moment.events());
         }
         List<Mark> last = marks.values().stream()
-                .map(mark -> new Mark(mark.lane(), mark.sign(), mark.glyph(), describe(run, mark)))
+                .map(mark -> new Mark(mark.lane(), mark.sign(), mark.glyph(), describe(series, mark)))
                 .toList();
         return new Moment(number, first.at(), last, events, List.of());
     }
 
-    private static String describe(List<Moment> run, Mark last) {
-        long count = run.stream()
+    private static String describe(List<Moment> series, Mark last) {
+        long count = series.stream()
                 .flatMap(moment -> moment.marks().stream())
                 .filter(mark -> mark.lane().equals(last.lane()))
                 .count();
-        return count == 1 ? last.words() : Texts.of("{0} operations acknowledged, the last: {1}", count, last.words());
+        return count == 1
+                ? last.description()
+                : Texts.of("{0} operations acknowledged, the last: {1}", count, last.description());
     }
 }

@@ -16,16 +16,16 @@ import quorumbook.labs.cluster.Proof;
  */
 final class Grouping {
     private static final Duration MAX_GAP_WITHIN_ACTION = Duration.ofSeconds(3);
-    private static final Set<Importance> ENDS_OPERATIONS = EnumSet.of(
+    private static final Set<Importance> CLOSES_OPERATION_GROUPS = EnumSet.of(
             Importance.SERVER_ACTION, Importance.FAULT, Importance.HEALED, Importance.PHASE, Importance.TYPED);
 
     private final Ranking ranking;
     private final List<List<Moment>> groups = new ArrayList<>();
-    private final Map<Outcome, List<Moment>> operations = new HashMap<>();
+    private final Map<Outcome, List<Moment>> operationGroups = new HashMap<>();
     /** The group that the next server action may join. A minor entry, such as a role change, replaces it only if a check failed. */
-    private List<Moment> previous = new ArrayList<>();
+    private List<Moment> lastMajorGroup = new ArrayList<>();
 
-    private record Outcome(Sign sign, List<String> broken) {}
+    private record Outcome(Sign sign, List<String> failedClaims) {}
 
     private Grouping(Ranking ranking) {
         this.ranking = ranking;
@@ -40,18 +40,19 @@ final class Grouping {
 
     private void add(Moment moment) {
         Importance importance = ranking.of(moment);
-        if (ENDS_OPERATIONS.contains(importance)) {
-            operations.clear();
+        if (CLOSES_OPERATION_GROUPS.contains(importance)) {
+            operationGroups.clear();
         }
         List<Moment> group;
         if (importance == Importance.OPERATIONS) {
-            group = operations.computeIfAbsent(new Outcome(moment.sign(), moment.broken()), outcome -> newGroup());
+            group = operationGroups.computeIfAbsent(
+                    new Outcome(moment.sign(), moment.failedClaims()), outcome -> newGroup());
         } else {
-            group = continuesAction(moment) ? previous : newGroup();
+            group = continuesAction(moment) ? lastMajorGroup : newGroup();
         }
         group.add(moment);
-        if (!Importance.ROLE.isAtLeast(importance) || !moment.broken().isEmpty()) {
-            previous = group;
+        if (!Importance.ROLE.isAtLeast(importance) || !moment.failedClaims().isEmpty()) {
+            lastMajorGroup = group;
         }
     }
 
@@ -62,13 +63,13 @@ final class Grouping {
     }
 
     private boolean continuesAction(Moment moment) {
-        if (previous.isEmpty() || actions(moment).isEmpty()) {
+        if (lastMajorGroup.isEmpty() || actions(moment).isEmpty()) {
             return false;
         }
-        Moment last = previous.get(previous.size() - 1);
+        Moment last = lastMajorGroup.get(lastMajorGroup.size() - 1);
         return actions(last).equals(actions(moment))
                 && last.sign() == moment.sign()
-                && last.broken().equals(moment.broken())
+                && last.failedClaims().equals(moment.failedClaims())
                 && Duration.between(last.at(), moment.at()).compareTo(MAX_GAP_WITHIN_ACTION) < 0;
     }
 
@@ -82,9 +83,9 @@ final class Grouping {
         for (List<Moment> group : groups) {
             Moment first = group.get(0);
             Importance importance = ranking.of(first);
-            if (claims.addAll(first.broken())) {
+            if (claims.addAll(first.failedClaims())) {
                 importance = Importance.FIRST_VIOLATION;
-            } else if (!first.broken().isEmpty() && !importance.isAtLeast(Importance.FURTHER_VIOLATION)) {
+            } else if (!first.failedClaims().isEmpty() && !importance.isAtLeast(Importance.FURTHER_VIOLATION)) {
                 importance = Importance.FURTHER_VIOLATION;
             }
             rows.add(new SummaryRow(group, importance));

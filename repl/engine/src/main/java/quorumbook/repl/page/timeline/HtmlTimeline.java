@@ -10,13 +10,13 @@ import java.util.Objects;
 import quorumbook.labs.text.Texts;
 
 /** The model of the templates in {@code jte/timeline}. A page may show one timeline or several. */
-public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
+public record HtmlTimeline(Timeline timeline, TimelineIds naming, Drawing drawing) {
     /**
      * @param prefix makes this timeline's HTML ids unique on the page; may be empty
-     * @param what the name of the timeline for screen readers, such as "The attempt"
+     * @param accessibleName the name of the timeline for screen readers, such as "The attempt"
      */
-    public HtmlTimeline(Timeline timeline, String prefix, String what) {
-        this(timeline, new Naming(prefix, what), new Drawing(timeline));
+    public HtmlTimeline(Timeline timeline, String prefix, String accessibleName) {
+        this(timeline, new TimelineIds(prefix, accessibleName), new Drawing(timeline));
     }
 
     /** The CSS for timelines, to be included once per page. The rest of the page also uses the colours that it defines. */
@@ -33,22 +33,22 @@ public record HtmlTimeline(Timeline timeline, Naming naming, Drawing drawing) {
     }
 
     /** The timeline's introduction, which gives the number of entries ({@link Moment}s), the duration and the start time. */
-    public String about() {
+    public String introduction() {
         int count = timeline.moments().size();
         String length = count == 0
                 ? "0 s"
-                : LanePage.seconds(timeline.since(timeline.moments().get(count - 1)));
+                : LanePage.seconds(timeline.elapsedUntil(timeline.moments().get(count - 1)));
         return Texts.of(
                 count == 1
                         ? "{0} moment in {1}, from {2}. The picture has the key moments, and the list below it has all."
                         : "{0} moments in {1}, from {2}. The picture has the key moments, and the list below it has all.",
                 count,
                 length,
-                timeline.begin().truncatedTo(ChronoUnit.SECONDS));
+                timeline.startTime().truncatedTo(ChronoUnit.SECONDS));
     }
 
     public String time(int number) {
-        return LanePage.seconds(timeline.since(timeline.moments().get(number - 1)));
+        return LanePage.seconds(timeline.elapsedUntil(timeline.moments().get(number - 1)));
     }
 
     public String laneNames(Moment moment) {

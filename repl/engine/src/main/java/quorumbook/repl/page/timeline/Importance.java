@@ -42,7 +42,7 @@ enum Importance {
         return plural;
     }
 
-    String counted(int count) {
+    String withCount(int count) {
         return Texts.of(count == 1 ? singular : plural, count);
     }
 

@@ -27,14 +27,14 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
         LEARNER("the learner"),
         WORKBOOK("what we looked at");
 
-        private final String words;
+        private final String description;
 
-        Kind(String words) {
-            this.words = words;
+        Kind(String description) {
+            this.description = description;
         }
 
-        public String words() {
-            return words;
+        public String description() {
+            return description;
         }
     }
 

@@ -35,11 +35,11 @@ final class LaneCells {
 
     /** The column before the first lane, which flags a moment at which a check failed. */
     static Span margin(Moment moment) {
-        return moment.broken().isEmpty() ? Span.plain(" ") : Span.bad("✗");
+        return moment.failedClaims().isEmpty() ? Span.plain(" ") : Span.bad("✗");
     }
 
     Span mark(Mark mark, Moment moment) {
-        return new Span(moment.broken().isEmpty() ? tone(mark.sign()) : Tone.BAD, cell(mark.glyph()));
+        return new Span(moment.failedClaims().isEmpty() ? tone(mark.sign()) : Tone.BAD, cell(mark.glyph()));
     }
 
     Span empty() {
@@ -83,7 +83,7 @@ final class LaneCells {
     }
 
     private String time(Moment moment) {
-        return LanePage.seconds(timeline.since(moment));
+        return LanePage.seconds(timeline.elapsedUntil(moment));
     }
 
     private static String padded(String text, int columns) {

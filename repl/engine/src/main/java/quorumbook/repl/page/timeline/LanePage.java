@@ -56,33 +56,34 @@ public final class LanePage {
         if (timeline.lanes().size() <= FEW_LANES) {
             return timeline.lanes();
         }
-        List<Moment> shown = timeline.moments().subList(first - 1, last);
+        List<Moment> shownMoments = timeline.moments().subList(first - 1, last);
         return timeline.lanes().stream()
                 .filter(lane -> lane.kind() == Lane.Kind.SERVER
                         || timeline.state(lane, first).equals(Optional.of(State.HOLDS))
-                        || shown.stream().anyMatch(moment -> moment.markIn(lane).isPresent()))
+                        || shownMoments.stream()
+                                .anyMatch(moment -> moment.markIn(lane).isPresent()))
                 .toList();
     }
 
     private Page page(int first, int last, int focusedNumber) {
         List<Part.LaneRow> rows = new ArrayList<>(header(first));
-        List<Moment> shown = timeline.moments().subList(first - 1, last);
+        List<Moment> shownMoments = timeline.moments().subList(first - 1, last);
         int index = 0;
-        while (index < shown.size()) {
-            int mergedCount = focusedNumber > 0 ? 1 : mergedCount(shown, index);
-            List<Moment> group = shown.subList(index, index + mergedCount);
+        while (index < shownMoments.size()) {
+            int mergedCount = focusedNumber > 0 ? 1 : mergedCount(shownMoments, index);
+            List<Moment> group = shownMoments.subList(index, index + mergedCount);
             pauseBefore(group.get(0)).ifPresent(rows::add);
             rows.add(mergedCount == 1 ? row(group.get(0), focusedNumber) : row(group));
             index += mergedCount;
         }
-        rows.addAll(legend(shown));
+        rows.addAll(legend(shownMoments));
         return Page.builder().lanes(rows).build();
     }
 
     /** The number of moments, starting at index {@code from}, that share one row. */
     private static int mergedCount(List<Moment> moments, int from) {
         int to = from;
-        while (to < moments.size() && moments.get(to).isOrdinary()) {
+        while (to < moments.size() && moments.get(to).isRoutineSuccess()) {
             to++;
         }
         return to - from >= MIN_MERGED ? to - from : 1;
@@ -91,14 +92,14 @@ public final class LanePage {
     /** The heading rows, in which each lane's name is above its column. */
     private List<Part.LaneRow> header(int first) {
         List<Part.LaneRow> rows = new ArrayList<>();
-        for (int named = 0; named < lanes.size(); named++) {
-            List<Span> picture = new ArrayList<>();
-            picture.add(Span.plain(indent()));
-            for (Lane lane : lanes.subList(0, named)) {
-                picture.add(cells.line(lane, first - 1));
+        for (int laneIndex = 0; laneIndex < lanes.size(); laneIndex++) {
+            List<Span> laneSpans = new ArrayList<>();
+            laneSpans.add(Span.plain(indent()));
+            for (Lane lane : lanes.subList(0, laneIndex)) {
+                laneSpans.add(cells.line(lane, first - 1));
             }
-            picture.add(Span.strong(lanes.get(named).name()));
-            rows.add(drawing(picture));
+            laneSpans.add(Span.strong(lanes.get(laneIndex).name()));
+            rows.add(rowWithoutText(laneSpans));
         }
         return rows;
     }
@@ -107,27 +108,27 @@ public final class LanePage {
         return " ".repeat(cells.indent());
     }
 
-    private static Part.LaneRow drawing(List<Span> picture) {
-        return new Part.LaneRow(List.of(), picture, List.of(), List.of());
+    private static Part.LaneRow rowWithoutText(List<Span> laneSpans) {
+        return new Part.LaneRow(List.of(), laneSpans, List.of(), List.of());
     }
 
     private Part.LaneRow row(Moment moment, int focusedNumber) {
         boolean isFocused = moment.number() == focusedNumber;
         List<Span> text = new ArrayList<>();
-        text.add(new Span(isFocused ? Tone.STRONG : Tone.PLAIN, moment.words()));
+        text.add(new Span(isFocused ? Tone.STRONG : Tone.PLAIN, moment.description()));
         // An excerpt names the failed claims only once, because repeating them would make each row wrap.
         boolean repeatsClaims = focusedNumber > 0
                 && !isFocused
-                && moment.broken()
-                        .equals(timeline.moments().get(focusedNumber - 1).broken());
-        if (repeatsClaims && !moment.broken().isEmpty()) {
+                && moment.failedClaims()
+                        .equals(timeline.moments().get(focusedNumber - 1).failedClaims());
+        if (repeatsClaims && !moment.failedClaims().isEmpty()) {
             text.add(Span.bad(Texts.of(". Also broken")));
-        } else if (!moment.broken().isEmpty()) {
+        } else if (!moment.failedClaims().isEmpty()) {
             // Each claim is a sentence with its own full stop, so a space is enough to separate them.
-            text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.broken()))));
+            text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.failedClaims()))));
         }
-        List<Span> lead = cells.numberAndTime(moment, isFocused ? Tone.STRONG : Tone.FAINT);
-        return new Part.LaneRow(lead, picture(List.of(moment)), below(moment.number()), text);
+        List<Span> numberAndTime = cells.numberAndTime(moment, isFocused ? Tone.STRONG : Tone.FAINT);
+        return new Part.LaneRow(numberAndTime, laneCells(List.of(moment)), lineCellsBelow(moment.number()), text);
     }
 
     private Part.LaneRow row(List<Moment> group) {
@@ -138,11 +139,12 @@ public final class LanePage {
                 .map(mark -> mark.lane().name())
                 .distinct()
                 .collect(Texts.joining(", "));
-        List<Span> lead = cells.numberAndTime(first, Tone.FAINT);
-        String words = Texts.of(
+        List<Span> numberAndTime = cells.numberAndTime(first, Tone.FAINT);
+        String description = Texts.of(
                 "{0} operations of {1} acknowledged ({2} to {3}), the last: {4}",
-                group.size(), clients, first.number(), last.number(), last.words());
-        return new Part.LaneRow(lead, picture(group), below(last.number()), List.of(Span.plain(words)));
+                group.size(), clients, first.number(), last.number(), last.description());
+        return new Part.LaneRow(
+                numberAndTime, laneCells(group), lineCellsBelow(last.number()), List.of(Span.plain(description)));
     }
 
     /** The row that represents a long time without events before {@code next}, if there was such a time. */
@@ -155,27 +157,27 @@ public final class LanePage {
         if (pause.compareTo(LONG_PAUSE) < 0) {
             return Optional.empty();
         }
-        List<Span> picture = new ArrayList<>();
-        picture.add(Span.plain(indent()));
-        picture.addAll(lines(before.number()));
-        picture.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(pause))));
-        return Optional.of(drawing(picture));
+        List<Span> laneSpans = new ArrayList<>();
+        laneSpans.add(Span.plain(indent()));
+        laneSpans.addAll(lines(before.number()));
+        laneSpans.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(pause))));
+        return Optional.of(rowWithoutText(laneSpans));
     }
 
-    private List<Span> picture(List<Moment> moments) {
+    private List<Span> laneCells(List<Moment> moments) {
         Moment first = moments.get(0);
-        List<Span> picture = new ArrayList<>(List.of(LaneCells.margin(first)));
+        List<Span> laneSpans = new ArrayList<>(List.of(LaneCells.margin(first)));
         for (Lane lane : lanes) {
             Optional<Mark> mark = moments.stream()
                     .flatMap(moment -> moment.markIn(lane).stream())
                     .findFirst();
-            picture.add(
+            laneSpans.add(
                     mark.map(each -> cells.mark(each, first)).orElseGet(() -> cells.line(lane, first.number() - 1)));
         }
-        return picture;
+        return laneSpans;
     }
 
-    private List<Span> below(int number) {
+    private List<Span> lineCellsBelow(int number) {
         List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
         below.addAll(lines(number));
         return below;
@@ -186,20 +188,20 @@ public final class LanePage {
     }
 
     /** Explains the symbols that occur in these moments. */
-    private List<Part.LaneRow> legend(List<Moment> shown) {
+    private List<Part.LaneRow> legend(List<Moment> shownMoments) {
         Set<Sign> signs = EnumSet.noneOf(Sign.class);
-        shown.forEach(moment -> moment.marks().forEach(mark -> signs.add(mark.sign())));
-        List<Part.LaneRow> rows = new ArrayList<>(List.of(drawing(List.of(Span.plain("")))));
+        shownMoments.forEach(moment -> moment.marks().forEach(mark -> signs.add(mark.sign())));
+        List<Part.LaneRow> rows = new ArrayList<>(List.of(rowWithoutText(List.of(Span.plain("")))));
         StringBuilder line = new StringBuilder();
         for (Sign sign : signs) {
-            String entry = sign.glyph() + " " + Translator.current().text(sign.words());
+            String entry = sign.glyph() + " " + Translator.current().text(sign.legendText());
             if (Columns.of(line + entry) + 3 > LEGEND_COLUMNS) {
-                rows.add(drawing(List.of(Span.faint(line.toString()))));
+                rows.add(rowWithoutText(List.of(Span.faint(line.toString()))));
                 line.setLength(0);
             }
             line.append(line.isEmpty() ? "" : "   ").append(entry);
         }
-        rows.add(drawing(List.of(Span.faint(line.toString()))));
+        rows.add(rowWithoutText(List.of(Span.faint(line.toString()))));
         return rows;
     }
 

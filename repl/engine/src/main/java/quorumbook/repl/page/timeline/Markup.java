@@ -14,14 +14,14 @@ public final class Markup {
                 case '>' -> safe.append("&gt;");
                 case '"' -> safe.append("&quot;");
                 case '\'' -> safe.append("&#39;");
-                default -> safe.append(isShown(c) ? Character.toString(c) : "\ufffd");
+                default -> safe.append(isSafeToDisplay(c) ? Character.toString(c) : "\ufffd");
             }
         });
         return safe.toString();
     }
 
     /** False for invisible characters and for those that change the writing direction, because they could disguise the text. */
-    private static boolean isShown(int c) {
+    private static boolean isSafeToDisplay(int c) {
         return c == '\n'
                 || c == '\t'
                 || switch (Character.getType(c)) {

@@ -11,17 +11,20 @@ import quorumbook.labs.text.Texts;
  *
  * @param number counted from 1, in the order of time
  * @param events the history's events that the entry shows, such as one event, or the start and the end of an operation
- * @param broken the claims that failed at this moment, in the last run of the checks
+ * @param failedClaims the claims that failed at this moment, in the last run of the checks
  */
-public record Moment(int number, Instant at, List<Mark> marks, List<Event> events, List<String> broken) {
+public record Moment(int number, Instant at, List<Mark> marks, List<Event> events, List<String> failedClaims) {
     public Moment {
         marks = List.copyOf(marks);
         events = List.copyOf(events);
-        broken = List.copyOf(broken);
+        failedClaims = List.copyOf(failedClaims);
     }
 
-    public String words() {
-        return marks.stream().map(Mark::words).filter(words -> !words.isEmpty()).collect(Texts.joining("; "));
+    public String description() {
+        return marks.stream()
+                .map(Mark::description)
+                .filter(description -> !description.isEmpty())
+                .collect(Texts.joining("; "));
     }
 
     /** The kind of the first mark. The marks differ in kind only if the moment is an observation of several servers. */
@@ -34,12 +37,12 @@ public record Moment(int number, Instant at, List<Mark> marks, List<Event> event
     }
 
     /** The number of operations that ended here. It exceeds one only after {@link Folding} has merged moments. */
-    int operations() {
+    int operationCount() {
         return (int) events.stream().filter(Event.Ended.class::isInstance).count();
     }
 
     /** Whether the moment has only acknowledged operations, and no check failed at it. */
-    boolean isOrdinary() {
-        return broken.isEmpty() && marks.stream().allMatch(mark -> mark.sign() == Sign.ACKNOWLEDGED);
+    boolean isRoutineSuccess() {
+        return failedClaims.isEmpty() && marks.stream().allMatch(mark -> mark.sign() == Sign.ACKNOWLEDGED);
     }
 }

@@ -21,19 +21,21 @@ final class NearbyActions {
         List<SummaryRow> later =
                 actions.stream().filter(row -> row.lastNumber() > last).toList();
         int skipped = Math.max(0, earlier.size() - MAX_LISTED);
-        int shown = Math.min(later.size(), MAX_LISTED);
+        int shownCount = Math.min(later.size(), MAX_LISTED);
         return line("Earlier: ", earlier.subList(skipped, earlier.size()), skipped)
-                .then(line("Later: ", later.subList(0, shown), later.size() - shown));
+                .then(line("Later: ", later.subList(0, shownCount), later.size() - shownCount));
     }
 
-    private static Page line(String label, List<SummaryRow> rows, int others) {
+    private static Page line(String label, List<SummaryRow> rows, int omittedCount) {
         if (rows.isEmpty()) {
             return Page.empty();
         }
         String actions = rows.stream()
-                .map(row -> Texts.of("{0} ({1})", row.words(), row.first().number()))
+                .map(row -> Texts.of("{0} ({1})", row.description(), row.first().number()))
                 .collect(Texts.joining("; "));
         return Page.of(
-                Span.faint(label), Span.plain(actions), Span.faint(others == 0 ? "" : Texts.of("; {0} more", others)));
+                Span.faint(label),
+                Span.plain(actions),
+                Span.faint(omittedCount == 0 ? "" : Texts.of("; {0} more", omittedCount)));
     }
 }

@@ -24,7 +24,7 @@ final class ObservationMarks {
             return note(noted, given);
         }
         if (event instanceof Event.Phase phase) {
-            return seen(Texts.of("phase: {0}", Texts.of(phase.name())));
+            return observationMark(Texts.of("phase: {0}", Texts.of(phase.name())));
         }
         if (event instanceof Event.ZnodeChanged changed) {
             boolean created = changed.change() == Event.Change.CREATED;
@@ -43,7 +43,7 @@ final class ObservationMarks {
         }
         return event instanceof Event.Unread unread
                 ? Mark.of(Lane.WORKBOOK, Sign.UNKNOWN, Texts.of("an event of an unknown kind, '{0}'", unread.kind()))
-                : data(event);
+                : ofDataEvent(event);
     }
 
     static boolean isInternalNote(Event event) {
@@ -60,21 +60,21 @@ final class ObservationMarks {
                     Sign.TYPED,
                     Texts.of("you typed {0}", noted.value().replace('\n', ' ')));
         }
-        Optional<NodeId> truncated = Timeline.DISCARDED.subjectOf(noted).flatMap(NodeId::parse);
+        Optional<NodeId> truncated = Timeline.LOG_TRUNCATION.subjectOf(noted).flatMap(NodeId::parse);
         if (truncated.isPresent()) {
             return Mark.of(Lane.of(truncated.get()), Sign.DELETED, noted.value());
         }
         if (ExtendedCheck.BEGUN.matches(noted)) {
-            return seen("the extended check begins");
+            return observationMark("the extended check begins");
         }
         if (ScoringRun.BEGUN.matches(noted)) {
-            return seen("the other checks are tried for partial credit");
+            return observationMark("the other checks are tried for partial credit");
         }
         if (ConflictingCalls.NOTE.matches(noted)) {
-            return seen("found calls that no order fits");
+            return observationMark("found calls that no order fits");
         }
         // The note's name contains the path with an unfilled placeholder, so fill in the given values.
-        return seen(Znodes.CZXID
+        return observationMark(Znodes.CZXID
                 .subjectOf(noted)
                 .filter(path -> path.startsWith("$"))
                 .map(path -> Texts.of("the lab created {0}", given.fill(path)))
@@ -88,22 +88,23 @@ final class ObservationMarks {
         return Trial.END.matches(noted) ? Texts.of(noted.value()) : noted.value();
     }
 
-    private static Mark data(Event event) {
+    private static Mark ofDataEvent(Event event) {
         if (event instanceof Event.TreeSeen tree) {
             int count = tree.znodes().size();
-            return seen(Texts.of(
+            return observationMark(Texts.of(
                     "looked at {0}: {1}",
                     tree.root(), count == 0 ? "not there" : count == 1 ? "1 znode" : Texts.of("{0} znodes", count)));
         }
         if (event instanceof Event.SessionsSeen sessions) {
-            return seen(Texts.of("looked: {0} sessions alive", sessions.alive().size()));
+            return observationMark(
+                    Texts.of("looked: {0} sessions alive", sessions.alive().size()));
         }
         if (event instanceof Event.TopicSeen topic) {
-            String found = topic.partitions().isEmpty()
+            String summary = topic.partitions().isEmpty()
                     ? "not there"
                     : Texts.of("{0} partitions", topic.partitions().size());
             return Mark.of(
-                    Lane.data(topic.topic()), Sign.SEEN, Texts.of("looked at topic {0}: {1}", topic.topic(), found));
+                    Lane.data(topic.topic()), Sign.SEEN, Texts.of("looked at topic {0}: {1}", topic.topic(), summary));
         }
         if (event instanceof Event.OffsetSeen offset) {
             return Mark.of(
@@ -113,7 +114,7 @@ final class ObservationMarks {
         }
         return event instanceof Event.PartitionSeen partition
                 ? Mark.of(Lane.data(partition.topic()), Sign.SEEN, describe(partition))
-                : seen(Texts.of(
+                : observationMark(Texts.of(
                         "something happened that has no picture yet: {0}",
                         event.getClass().getSimpleName()));
     }
@@ -121,23 +122,26 @@ final class ObservationMarks {
     /**
      * The mark for reading a topic.
      *
-     * @param lost the number of acknowledged records that are missing from the topic
+     * @param lostCount the number of acknowledged records that are missing from the topic
      */
-    static Mark read(Event.LogSeen log, int lost) {
+    static Mark ofTopicRead(Event.LogSeen log, int lostCount) {
         int count = log.entries().size();
-        String found =
+        String summary =
                 Texts.of("read topic {0}: {1}", log.topic(), count == 1 ? "1 record" : Texts.of("{0} records", count));
-        return lost == 0
-                ? Mark.of(Lane.data(log.topic()), Sign.SEEN, found)
-                : Mark.of(Lane.data(log.topic()), Sign.LOST, Texts.of("{0}; acknowledged, and lost: {1}", found, lost));
+        return lostCount == 0
+                ? Mark.of(Lane.data(log.topic()), Sign.SEEN, summary)
+                : Mark.of(
+                        Lane.data(log.topic()),
+                        Sign.LOST,
+                        Texts.of("{0}; acknowledged, and lost: {1}", summary, lostCount));
     }
 
     static Mark nothingNew() {
-        return seen("looked: nothing new");
+        return observationMark("looked: nothing new");
     }
 
-    private static Mark seen(String words) {
-        return Mark.of(Lane.WORKBOOK, Sign.SEEN, words);
+    private static Mark observationMark(String description) {
+        return Mark.of(Lane.WORKBOOK, Sign.SEEN, description);
     }
 
     private static String topic(String partition) {

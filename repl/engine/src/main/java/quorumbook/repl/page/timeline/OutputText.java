@@ -103,16 +103,16 @@ public final class OutputText {
     /** Formats a frame as in a stack trace, followed by as much of the source line as fits. */
     static String frame(SourceLine frame, int width) {
         String method = ForeignText.blanked(frame.method());
-        String place = frame.line() == 0
+        String location = frame.line() == 0
                 ? method
                 : frame.file().isEmpty()
                         ? Message.of("{0}(line {1})", method, frame.line())
                         : Message.of("{0}({1}:{2})", method, ForeignText.blanked(frame.file()), frame.line());
-        String text = cut(frame.text(), width - Columns.of(place) - 2);
-        if (place.isEmpty()) {
+        String text = cut(frame.text(), width - Columns.of(location) - 2);
+        if (location.isEmpty()) {
             return text;
         }
-        return text.isEmpty() ? place : Message.of("{0}: {1}", place, text);
+        return text.isEmpty() ? location : Message.of("{0}: {1}", location, text);
     }
 
     public static String cut(String text, int width) {

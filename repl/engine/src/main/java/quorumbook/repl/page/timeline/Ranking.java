@@ -21,13 +21,13 @@ final class Ranking {
             Verb.REJOINED);
     private static final Set<Sign> FAILURES = Set.of(Sign.DOWN, Sign.PAUSED, Sign.ISOLATED, Sign.FAULT);
 
-    private final int lastElectionFrom;
+    private final int lastElectionStartIndex;
     private final Set<Integer> openingVotes = new HashSet<>();
 
     Ranking(List<Moment> moments) {
-        this.lastElectionFrom = lastElectionFrom(moments);
+        this.lastElectionStartIndex = lastElectionStartIndex(moments);
         Set<Lane> voters = new HashSet<>();
-        for (Moment moment : moments.subList(lastElectionFrom, moments.size())) {
+        for (Moment moment : moments.subList(lastElectionStartIndex, moments.size())) {
             if (moment.sign() == Sign.VOTES && voters.add(moment.marks().get(0).lane())) {
                 openingVotes.add(moment.number());
             }
@@ -35,7 +35,7 @@ final class Ranking {
     }
 
     /** The index of the last server failure that was followed by votes. Further failures before the next new leader are ignored. */
-    private static int lastElectionFrom(List<Moment> moments) {
+    private static int lastElectionStartIndex(List<Moment> moments) {
         int from = 0;
         int lastFailure = 0;
         boolean hasLeader = false;
@@ -55,13 +55,13 @@ final class Ranking {
 
     Importance of(Moment moment) {
         Event event = moment.events().get(0);
-        if (!serverActions(moment).isEmpty() || isDeath(moment)) {
+        if (!serverActions(moment).isEmpty() || isUnexpectedServerExit(moment)) {
             return Importance.SERVER_ACTION;
         }
         if (hasNewLeader(moment)) {
             return Importance.LEADER;
         }
-        if (moment.operations() > 0) {
+        if (moment.operationCount() > 0) {
             return Importance.OPERATIONS;
         }
         return event instanceof Event.Observed ? Importance.ROLE : bySign(moment, event);
@@ -85,7 +85,7 @@ final class Ranking {
     }
 
     private Importance vote(Moment moment) {
-        if (moment.number() <= lastElectionFrom) {
+        if (moment.number() <= lastElectionStartIndex) {
             return Importance.EARLIER_VOTE;
         }
         return openingVotes.contains(moment.number()) ? Importance.OPENING_VOTE : Importance.CHANGED_VOTE;
@@ -109,7 +109,7 @@ final class Ranking {
         return event instanceof Event.Noted typed && typed.value().matches("(?s)/[a-z].*");
     }
 
-    private static boolean isDeath(Moment moment) {
+    private static boolean isUnexpectedServerExit(Moment moment) {
         return moment.events().get(0) instanceof Event.Observed observed
                 && observed.observation().servers().stream()
                         .filter(server -> server.condition() == Condition.DIED)

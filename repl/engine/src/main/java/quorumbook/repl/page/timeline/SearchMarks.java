@@ -13,7 +13,7 @@ final class SearchMarks {
 
     static Optional<Mark> of(Event event) {
         if (event instanceof Event.Requested request) {
-            String words = Message.of(
+            String description = Message.of(
                     request.reply().isEmpty() ? "{0}: {1}" : "{0}: {1} → {2}",
                     request.worker(),
                     Steps.textOf(request),
@@ -22,8 +22,9 @@ final class SearchMarks {
                     Lane.client(request.worker()),
                     request.ok() ? Sign.ACKNOWLEDGED : Sign.REFUSED,
                     request.source()
-                            .map(line -> Message.of("{0}, at {1}", words, OutputText.frame(line, MAX_SOURCE_WIDTH)))
-                            .orElse(words)));
+                            .map(line ->
+                                    Message.of("{0}, at {1}", description, OutputText.frame(line, MAX_SOURCE_WIDTH)))
+                            .orElse(description)));
         }
         if (event instanceof Event.Notified watch) {
             return Optional.of(Mark.of(
@@ -31,15 +32,15 @@ final class SearchMarks {
                     Sign.USED,
                     Message.of("{0}: watch event {1} {2}", watch.worker(), watch.type(), watch.path())));
         }
-        return ofLab(event);
+        return ofSearchEvent(event);
     }
 
-    private static Optional<Mark> ofLab(Event event) {
-        if (event instanceof Event.Intervened lab) {
+    private static Optional<Mark> ofSearchEvent(Event event) {
+        if (event instanceof Event.Intervened intervention) {
             return Optional.of(Mark.of(
                     Lane.WORKBOOK,
-                    lab.cause() == Event.Intervention.SCENARIO ? Sign.USED : Sign.FAULT,
-                    lab.what().toString()));
+                    intervention.cause() == Event.Intervention.SCENARIO ? Sign.USED : Sign.FAULT,
+                    intervention.what().toString()));
         }
         if (event instanceof Event.Violated violation) {
             return Optional.of(

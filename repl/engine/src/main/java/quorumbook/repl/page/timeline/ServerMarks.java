@@ -24,7 +24,7 @@ final class ServerMarks {
 
     private final LaneStates laneStates;
     private final Map<NodeId, Role> roles = new HashMap<>();
-    private final Map<NodeId, Proof> proofs = new HashMap<>();
+    private final Map<NodeId, Proof> lastProofs = new HashMap<>();
 
     ServerMarks(LaneStates laneStates) {
         this.laneStates = laneStates;
@@ -32,18 +32,18 @@ final class ServerMarks {
 
     Optional<List<Mark>> marks(Event event) {
         if (event instanceof Event.Done done) {
-            return Optional.of(List.of(done(done.proof())));
+            return Optional.of(List.of(ofAction(done.proof())));
         }
         if (event instanceof Event.Observed observed) {
-            return Optional.of(observed(observed.observation()));
+            return Optional.of(ofObservation(observed.observation()));
         }
         if (event instanceof Event.Voted voted) {
-            return Optional.of(List.of(voted(voted)));
+            return Optional.of(List.of(ofVote(voted)));
         }
-        return event instanceof Event.Led led ? Optional.of(List.of(led(led))) : Optional.empty();
+        return event instanceof Event.Led led ? Optional.of(List.of(ofNewLeader(led))) : Optional.empty();
     }
 
-    private Mark done(Proof proof) {
+    private Mark ofAction(Proof proof) {
         applyAction(proof);
         Sign sign = sign(proof);
         return Mark.of(
@@ -65,7 +65,7 @@ final class ServerMarks {
     /** Updates the server's state after the action that this proof confirms. */
     void applyAction(Proof proof) {
         Lane lane = Lane.of(proof.node());
-        proofs.put(proof.node(), proof);
+        lastProofs.put(proof.node(), proof);
         switch (Verb.of(proof)) {
             case STARTED, RESTARTED, RESUMED, REJOINED -> changeState(proof.node(), State.RUNS);
             case STOPPED, KILLED -> changeState(proof.node(), State.DOWN);
@@ -80,34 +80,34 @@ final class ServerMarks {
         laneStates.begin(Lane.of(server), state);
     }
 
-    private Mark voted(Event.Voted vote) {
+    private Mark ofVote(Event.Voted vote) {
         Lane lane = Lane.of(vote.server());
         if (laneStates.state(lane).orElse(State.RUNS) != State.ISOLATED) {
             laneStates.begin(lane, State.LOOKS);
         }
         roles.put(vote.server(), Role.LOOKING);
-        return Mark.vote(lane, vote.leader(), Texts.of("{0}, round {1}", vote(vote), vote.round()));
+        return Mark.vote(lane, vote.leader(), Texts.of("{0}, round {1}", describeVote(vote), vote.round()));
     }
 
-    static String vote(Event.Voted vote) {
+    static String describeVote(Event.Voted vote) {
         return Texts.of(
                 "{0} votes for zk{1}: epoch {2}, zxid {3}", vote.server(), vote.leader(), vote.epoch(), vote.zxid());
     }
 
-    private Mark led(Event.Led led) {
+    private Mark ofNewLeader(Event.Led led) {
         Lane lane = Lane.of(led.server());
-        boolean controller = led.office().equals("controller");
-        if (controller) {
+        boolean isController = led.office().equals("controller");
+        if (isController) {
             demotePreviousController(led.server());
         }
-        boolean server = controller || led.office().equals("ensemble");
+        boolean server = isController || led.office().equals("ensemble");
         if (server) {
             roles.put(led.server(), led.office().equals("ensemble") ? Role.LEADER : Role.ACTIVE_CONTROLLER);
             if (laneStates.state(lane).orElse(State.RUNS) != State.ISOLATED) {
                 laneStates.begin(lane, State.LEADS);
             }
         }
-        String template = controller
+        String template = isController
                 ? "{0} is the active controller in epoch {1}"
                 : server ? "{0} leads in epoch {1}" : "{0} leads {2} in epoch {1}";
         return Mark.of(lane, Sign.LEADS, Texts.of(template, led.server(), led.epoch(), led.office()));
@@ -115,10 +115,11 @@ final class ServerMarks {
 
     /** Demotes the previous active controller. Its lane keeps any state other than leading, such as down or paused. */
     private void demotePreviousController(NodeId next) {
-        for (Map.Entry<NodeId, Role> known : roles.entrySet()) {
-            Lane lane = Lane.of(known.getKey());
-            if (known.getValue() == Role.ACTIVE_CONTROLLER && !known.getKey().equals(next)) {
-                known.setValue(known.getKey().kind() == NodeId.Kind.CONTROLLER ? Role.CONTROLLER : Role.BROKER);
+        for (Map.Entry<NodeId, Role> roleEntry : roles.entrySet()) {
+            Lane lane = Lane.of(roleEntry.getKey());
+            if (roleEntry.getValue() == Role.ACTIVE_CONTROLLER
+                    && !roleEntry.getKey().equals(next)) {
+                roleEntry.setValue(roleEntry.getKey().kind() == NodeId.Kind.CONTROLLER ? Role.CONTROLLER : Role.BROKER);
                 if (laneStates.state(lane).filter(State.LEADS::equals).isPresent()) {
                     laneStates.begin(lane, State.SERVES);
                 }
@@ -126,11 +127,11 @@ final class ServerMarks {
         }
     }
 
-    private List<Mark> observed(Observation observation) {
+    private List<Mark> ofObservation(Observation observation) {
         List<Mark> marks = new ArrayList<>();
         for (ServerSight observed : observation.servers()) {
             if (!isStale(observed, observation.at())) {
-                change(observed).ifPresent(marks::add);
+                ofChange(observed).ifPresent(marks::add);
             }
         }
         return marks;
@@ -138,7 +139,7 @@ final class ServerMarks {
 
     /** Whether the observation is out of date. If it overlapped an action on the server, it may show the state before that action. */
     private boolean isStale(ServerSight observed, Instant at) {
-        Proof last = proofs.get(observed.node());
+        Proof last = lastProofs.get(observed.node());
         if (last == null || Duration.between(last.at(), at).compareTo(MAX_OBSERVATION_TIME) > 0) {
             return false;
         }
@@ -154,7 +155,7 @@ final class ServerMarks {
     }
 
     /** A mark for the server's new state or role, or empty if neither has changed since its last event. */
-    private Optional<Mark> change(ServerSight observed) {
+    private Optional<Mark> ofChange(ServerSight observed) {
         Lane lane = Lane.of(observed.node());
         State state = state(observed);
         boolean sameRole = Optional.ofNullable(roles.get(observed.node()))
@@ -168,7 +169,7 @@ final class ServerMarks {
             return Optional.empty();
         }
         boolean isConditionImplied = observed.condition() == Condition.RUNNING || observed.role() == Role.DOWN;
-        String words = Texts.of(
+        String description = Texts.of(
                 "{0} {1}{2}",
                 observed.node(),
                 describe(observed),
@@ -176,7 +177,7 @@ final class ServerMarks {
                         ? ""
                         : Texts.of(
                                 " ({0})", Texts.of(observed.condition().name().toLowerCase(java.util.Locale.ROOT))));
-        return Optional.of(Mark.of(lane, sign(observed), words));
+        return Optional.of(Mark.of(lane, sign(observed), description));
     }
 
     private static boolean haveSameState(Role one, Role other) {

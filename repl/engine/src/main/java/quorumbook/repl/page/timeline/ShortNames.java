@@ -14,12 +14,12 @@ import quorumbook.repl.page.look.ForeignText;
 
 /** Shortens the ids in a set of texts. Different names stay different, and sequence numbers are kept. */
 public final class ShortNames {
-    private static final int MIN_KEPT = 2;
+    private static final int MIN_ID_LENGTH = 2;
     private static final String SUFFIX = "-[0-9a-f]{4}-\\d{1,3}-\\d{1,4}\\b";
     private static final Pattern ZNODE = Pattern.compile("(?<![\\w-])/[\\w-]+");
 
     /** All parts to shorten. A single pattern, because a UUID can contain what looks like a path's suffix: {@code /orders-4f2a-1-17}. */
-    private static final Pattern PART = Pattern.compile("(?<uuid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
+    private static final Pattern SHORTENABLE = Pattern.compile("(?<uuid>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
             + "|(?<id>[0-9a-f]{14,}+)(?![a-z])"
             + "|…?(?=\\d{10}\\b)0{5,8}(?<number>\\d{2,5})\\b"
             + "|" + SUFFIX);
@@ -27,7 +27,7 @@ public final class ShortNames {
     private final Set<String> ids = new HashSet<>();
 
     /** The znode names that keep their suffix, because only the suffix distinguishes them from another name. */
-    private final Set<String> keptWhole = new HashSet<>();
+    private final Set<String> namesKeepingSuffix = new HashSet<>();
 
     public ShortNames(Stream<String> texts) {
         List<String> all = texts.toList();
@@ -39,9 +39,9 @@ public final class ShortNames {
                 .values()
                 .stream()
                 .filter(alike -> alike.size() > 1)
-                .forEach(keptWhole::addAll);
+                .forEach(namesKeepingSuffix::addAll);
         all.stream()
-                .flatMap(text -> PART.matcher(text).results())
+                .flatMap(text -> SHORTENABLE.matcher(text).results())
                 .map(MatchResult::group)
                 .filter(part -> part.length() >= 14 && !part.startsWith("-"))
                 .forEach(ids::add);
@@ -49,7 +49,7 @@ public final class ShortNames {
 
     /** Translates the text, shortens the ids in it, and replaces its control characters. */
     public String apply(String text) {
-        Matcher part = PART.matcher(Translator.current().value(text));
+        Matcher part = SHORTENABLE.matcher(Translator.current().value(text));
         // A verdict may have shortened the name already, which would give two ellipses in a row.
         return ForeignText.blanked(part.replaceAll(found -> shortened(part)).replace("……", "…"));
     }
@@ -57,19 +57,21 @@ public final class ShortNames {
     /** Keeps the start of a UUID, where UUIDs differ and by which they sort, and the end of a session id, where session ids differ. */
     private String shortened(Matcher part) {
         if (part.group("uuid") != null) {
-            return ids.size() < 2 ? "…" : unique(part.group(), (id, length) -> id.substring(0, length)) + "…";
+            return ids.size() < 2
+                    ? "…"
+                    : shortestUniquePiece(part.group(), (id, length) -> id.substring(0, length)) + "…";
         }
         if (part.group("id") != null) {
-            return "…" + unique(part.group(), (id, length) -> id.substring(id.length() - length));
+            return "…" + shortestUniquePiece(part.group(), (id, length) -> id.substring(id.length() - length));
         }
         if (part.group("number") != null) {
             return "…" + part.group("number");
         }
-        return keptWhole.stream().anyMatch(name -> name.contains(part.group())) ? part.group() : "";
+        return namesKeepingSuffix.stream().anyMatch(name -> name.contains(part.group())) ? part.group() : "";
     }
 
-    private String unique(String id, BiFunction<String, Integer, String> piece) {
-        int length = MIN_KEPT;
+    private String shortestUniquePiece(String id, BiFunction<String, Integer, String> piece) {
+        int length = MIN_ID_LENGTH;
         for (String other : ids) {
             while (!other.equals(id)
                     && length < Math.min(id.length(), other.length())

@@ -34,18 +34,18 @@ public enum Sign {
     SEEN('·', "looked at, noted");
 
     private final char glyph;
-    private final String words;
+    private final String legendText;
 
-    Sign(char glyph, String words) {
+    Sign(char glyph, String legendText) {
         this.glyph = glyph;
-        this.words = words;
+        this.legendText = legendText;
     }
 
     public char glyph() {
         return glyph;
     }
 
-    public String words() {
-        return words;
+    public String legendText() {
+        return legendText;
     }
 }

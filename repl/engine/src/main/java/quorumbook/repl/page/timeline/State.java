@@ -20,13 +20,13 @@ public enum State {
     IS_THERE("is there"),
     GONE("is gone");
 
-    private final String words;
+    private final String description;
 
-    State(String words) {
-        this.words = words;
+    State(String description) {
+        this.description = description;
     }
 
-    public String words() {
-        return words;
+    public String description() {
+        return description;
     }
 }

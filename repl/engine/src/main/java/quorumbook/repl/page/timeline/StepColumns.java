@@ -33,7 +33,7 @@ final class StepColumns {
     private static final int MAX_LINES_OF_A_STEP = 3;
 
     private final List<Step> steps;
-    private final Optional<Step> highlighted;
+    private final Optional<Step> highlightedStep;
     private final ShortNames names;
     private final Map<Step, List<String>> cutBodies = new HashMap<>();
     private final boolean hasSeveralFiles;
@@ -43,7 +43,7 @@ final class StepColumns {
 
     StepColumns(Counterexample example, int rows) {
         this.steps = example.shortenedTo(rows).steps();
-        this.highlighted = example.highlighted();
+        this.highlightedStep = example.highlighted();
         this.names = new ShortNames(steps.stream().flatMap(step -> Stream.of(step.text(), step.reply())));
         this.hasSeveralFiles = steps.stream()
                         .flatMap(step -> step.source().stream())
@@ -101,9 +101,9 @@ final class StepColumns {
                 .lines().stream()
                         .filter(line -> line.text().chars().anyMatch(Character::isLetter))
                         .map(line -> {
-                            String place = place(line);
-                            int room = WIDTH - 2 - Math.max(QUOTE_LABEL_WIDTH, Columns.of(place));
-                            return new ExampleText.Quote(line, place, OutputText.cut(line.text(), room));
+                            String location = location(line);
+                            int room = WIDTH - 2 - Math.max(QUOTE_LABEL_WIDTH, Columns.of(location));
+                            return new ExampleText.Quote(line, location, OutputText.cut(line.text(), room));
                         })
                         .toList();
     }
@@ -112,7 +112,7 @@ final class StepColumns {
      * Marks the highlighted step as the cause. If no cause is known, the highlighted step is the request at which the fault was injected.
      */
     private Role role(Step step) {
-        return highlighted.equals(Optional.of(step)) ? Role.CAUSE : step.role();
+        return highlightedStep.equals(Optional.of(step)) ? Role.CAUSE : step.role();
     }
 
     private String prefix(Step step) {
@@ -174,7 +174,7 @@ final class StepColumns {
             // wrong version.
             return wrapped(step, separator);
         }
-        String request = fitted(text, reply);
+        String request = shortenRequest(text, reply);
         return Stream.of(padded(request + "  ", requestWidth), request + "  ")
                 .map(column -> (column + reply).stripTrailing())
                 .filter(both -> Columns.of(both) <= width)
@@ -186,12 +186,12 @@ final class StepColumns {
     /**
      * Shortens a request that is too wide, and then also leaves room for a short reply. The spaces around SQL operators are removed first.
      */
-    private String fitted(String request, String reply) {
+    private String shortenRequest(String request, String reply) {
         if (Columns.of(request) <= width) {
             return request;
         }
-        int forReply = Columns.of(reply) <= SHORT_REPLY_WIDTH ? Columns.of(reply) + 2 : 0;
-        return withoutItsMiddle(request.replaceAll(" ([<>=+]+) ", "$1"), width - forReply);
+        int replyWidth = Columns.of(reply) <= SHORT_REPLY_WIDTH ? Columns.of(reply) + 2 : 0;
+        return withoutItsMiddle(request.replaceAll(" ([<>=+]+) ", "$1"), width - replyWidth);
     }
 
     /** Shortens a request in the middle, because its end has the znode's name, its sequence number and the watch. */
@@ -208,11 +208,11 @@ final class StepColumns {
     }
 
     private String source(Step step) {
-        return step.source().map(this::place).orElse("");
+        return step.source().map(this::location).orElse("");
     }
 
     /** Formats a source location. A Java file is always named, because the program may have more files than these steps use. */
-    private String place(SourceLine line) {
+    private String location(SourceLine line) {
         return hasSeveralFiles || line.file().endsWith(".java") ? sourceWithFile(line) : source(line);
     }
 

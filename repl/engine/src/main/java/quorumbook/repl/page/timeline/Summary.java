@@ -13,10 +13,10 @@ import quorumbook.labs.text.Texts;
  * A summary of a timeline. Each row has one timeline entry (a moment) or several similar entries, and only the most important rows are
  * shown.
  *
- * @param ranked all rows, most important first; of equally important rows, the later row comes first
+ * @param rankedRows all rows, most important first; of equally important rows, the later row comes first
  * @param size the number of rows that are shown
  */
-record Summary(List<SummaryRow> ranked, int size) {
+record Summary(List<SummaryRow> rankedRows, int size) {
     /** Minor rows fill a summary up to this size, because an exercise that only records values has few important rows. */
     private static final int MIN_ROWS = 12;
 
@@ -35,24 +35,24 @@ record Summary(List<SummaryRow> ranked, int size) {
     }
 
     Summary withSize(int rows) {
-        return new Summary(ranked, Math.min(rows, ranked.size()));
+        return new Summary(rankedRows, Math.min(rows, rankedRows.size()));
     }
 
     int rowsOfAtLeast(Importance importance) {
-        return (int) ranked.stream()
+        return (int) rankedRows.stream()
                 .filter(row -> row.importance().isAtLeast(importance))
                 .count();
     }
 
     /** The rows that are shown, in the order of time. */
     List<SummaryRow> rows() {
-        return ranked.subList(0, size).stream().sorted(BY_TIME).toList();
+        return rankedRows.subList(0, size).stream().sorted(BY_TIME).toList();
     }
 
     /** A sentence that names the most important omissions, such as {@code 21 of 75 moments. Left out: 9 votes, 45 details.} */
-    String coverage() {
-        List<SummaryRow> omitted = ranked.subList(size, ranked.size());
-        int all = moments(ranked);
+    String omissionsText() {
+        List<SummaryRow> omitted = rankedRows.subList(size, rankedRows.size());
+        int all = momentCount(rankedRows);
         if (omitted.isEmpty()) {
             return all == 1 ? "1 moment." : Texts.of("All {0} moments.", all);
         }
@@ -60,21 +60,23 @@ record Summary(List<SummaryRow> ranked, int size) {
                 .collect(groupingBy(row -> row.importance().plural(), LinkedHashMap::new, toList()))
                 .values();
         String template = "{0} of {1} moments. Left out: {2}.";
-        int shown = all - moments(omitted);
-        String sentence = Texts.of(template, shown, all, named(kinds, 3));
-        return sentence.length() <= MAX_LINE_LENGTH ? sentence : Texts.of(template, shown, all, named(kinds, 2));
+        int shown = all - momentCount(omitted);
+        String sentence = Texts.of(template, shown, all, describeKinds(kinds, 3));
+        return sentence.length() <= MAX_LINE_LENGTH
+                ? sentence
+                : Texts.of(template, shown, all, describeKinds(kinds, 2));
     }
 
-    private static String named(Collection<List<SummaryRow>> kinds, int count) {
-        int others = kinds.stream().skip(count).mapToInt(Summary::moments).sum();
-        String named = kinds.stream()
+    private static String describeKinds(Collection<List<SummaryRow>> kinds, int count) {
+        int others = kinds.stream().skip(count).mapToInt(Summary::momentCount).sum();
+        String kindsText = kinds.stream()
                 .limit(count)
-                .map(rows -> rows.get(0).importance().counted(moments(rows)))
+                .map(rows -> rows.get(0).importance().withCount(momentCount(rows)))
                 .collect(Texts.joining(", "));
-        return others == 0 ? named : Texts.of("{0}, {1} more", named, others);
+        return others == 0 ? kindsText : Texts.of("{0}, {1} more", kindsText, others);
     }
 
-    private static int moments(List<SummaryRow> rows) {
+    private static int momentCount(List<SummaryRow> rows) {
         return rows.stream().mapToInt(row -> row.moments().size()).sum();
     }
 }

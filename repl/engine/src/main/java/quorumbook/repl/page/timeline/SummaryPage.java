@@ -49,9 +49,9 @@ public final class SummaryPage {
     /** The whole timeline if it fits on one screen, otherwise as many of the most important rows as fit. */
     public static Page of(Timeline timeline) {
         if (timeline.moments().size() <= ROWS) {
-            Page whole = LanePage.of(timeline);
-            if (fits(whole)) {
-                return whole;
+            Page fullPage = LanePage.of(timeline);
+            if (fits(fullPage)) {
+                return fullPage;
             }
         }
         SummaryPage writer = new SummaryPage(timeline);
@@ -75,16 +75,17 @@ public final class SummaryPage {
         List<Part.LaneRow> rows = new ArrayList<>(header());
         List<String> lastClaims = List.of();
         for (SummaryRow row : summary.rows()) {
-            List<Span> text = new ArrayList<>(List.of(words(row)));
-            if (!row.broken().isEmpty() && !row.broken().equals(lastClaims)) {
-                lastClaims = row.broken();
+            List<Span> text = new ArrayList<>(List.of(description(row)));
+            if (!row.failedClaims().isEmpty() && !row.failedClaims().equals(lastClaims)) {
+                lastClaims = row.failedClaims();
                 text.addAll(claims(lastClaims));
             }
-            rows.add(new Part.LaneRow(cells.numberAndTime(row.first(), Tone.FAINT), picture(row), below(row), text));
+            rows.add(new Part.LaneRow(
+                    cells.numberAndTime(row.first(), Tone.FAINT), laneCells(row), lineCellsBelow(row), text));
         }
         return Page.builder()
                 .lanes(rows)
-                .line(Span.faint(summary.coverage()))
+                .line(Span.faint(summary.omissionsText()))
                 .line(
                         Span.code("/timeline N"),
                         Span.faint(" shows the details around moment N, and "),
@@ -106,30 +107,30 @@ public final class SummaryPage {
                     .collect(joining());
             String indent = " ".repeat(cells.indent() + column * laneWidth - name.length());
             column += ofKind.size();
-            List<Span> picture = List.of(
+            List<Span> laneSpans = List.of(
                     Span.strong(indent + name + numbers),
                     Span.faint(column == servers.size() ? "you and the clients" : ""));
-            rows.add(new Part.LaneRow(List.of(), picture, List.of(), List.of()));
+            rows.add(new Part.LaneRow(List.of(), laneSpans, List.of(), List.of()));
         }
         return rows;
     }
 
-    private List<Span> picture(SummaryRow row) {
-        List<Span> picture = new ArrayList<>(List.of(LaneCells.margin(row.first())));
+    private List<Span> laneCells(SummaryRow row) {
+        List<Span> laneSpans = new ArrayList<>(List.of(LaneCells.margin(row.first())));
         for (NodeId server : servers) {
             Lane lane = Lane.of(server);
-            picture.add(row.markIn(lane)
+            laneSpans.add(row.markIn(lane)
                     .map(mark -> cells.mark(mark, row.first()))
                     .orElseGet(() -> cells.line(lane, row.first().number() - 1)));
         }
         Optional<Mark> other = row.marks().stream()
                 .filter(mark -> mark.lane().kind() != Lane.Kind.SERVER)
                 .findFirst();
-        picture.add(other.map(mark -> cells.mark(mark, row.first())).orElseGet(cells::empty));
-        return picture;
+        laneSpans.add(other.map(mark -> cells.mark(mark, row.first())).orElseGet(cells::empty));
+        return laneSpans;
     }
 
-    private List<Span> below(SummaryRow row) {
+    private List<Span> lineCellsBelow(SummaryRow row) {
         List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
         servers.forEach(server -> below.add(cells.line(Lane.of(server), row.lastNumber())));
         below.add(cells.empty());
@@ -137,19 +138,19 @@ public final class SummaryPage {
     }
 
     /** The description, cut to one line. A failed check, server action or data loss gets two lines, as the end of its text matters. */
-    private Span words(SummaryRow row) {
-        boolean mayWrap = !row.broken().isEmpty()
+    private Span description(SummaryRow row) {
+        boolean mayWrap = !row.failedClaims().isEmpty()
                 || row.importance() == Importance.SERVER_ACTION
                 || row.importance() == Importance.DATA_LOSS;
-        String words = cut(row.words(), mayWrap ? 2 : 1);
-        return row.importance() == Importance.PHASE ? Span.faint(words) : Span.plain(words);
+        String description = cut(row.description(), mayWrap ? 2 : 1);
+        return row.importance() == Importance.PHASE ? Span.faint(description) : Span.plain(description);
     }
 
     private List<Span> claims(List<String> claims) {
-        int unnamed = claims.size() - MAX_CLAIMS;
+        int omittedCount = claims.size() - MAX_CLAIMS;
         return Stream.concat(
                         claims.stream().limit(MAX_CLAIMS).map(claim -> cut(Texts.of("Broken here: {0}", claim), 2)),
-                        unnamed > 0 ? Stream.of(Texts.of("and {0} more", unnamed)) : Stream.empty())
+                        omittedCount > 0 ? Stream.of(Texts.of("and {0} more", omittedCount)) : Stream.empty())
                 .map(line -> Span.bad(Texts.of("\n{0}", line)))
                 .toList();
     }

@@ -26,8 +26,8 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
         return moments.get(0);
     }
 
-    public List<String> broken() {
-        return first().broken();
+    public List<String> failedClaims() {
+        return first().failedClaims();
     }
 
     List<Mark> marks() {
@@ -40,13 +40,13 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
 
     /** The moment whose lane states are drawn below the row. For operations it is the first, as later operations overlap later rows. */
     public int lastNumber() {
-        return (first().operations() > 0 ? first() : moments.get(moments.size() - 1)).number();
+        return (first().operationCount() > 0 ? first() : moments.get(moments.size() - 1)).number();
     }
 
     /** Describes what happened, without evidence such as process ids. */
-    public String words() {
+    public String description() {
         Event event = first().events().get(0);
-        int operations = moments.stream().mapToInt(Moment::operations).sum();
+        int operations = moments.stream().mapToInt(Moment::operationCount).sum();
         if (operations > 1) {
             return Texts.of(
                     "{0} operations {1}: {2}",
@@ -71,16 +71,16 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
             // A long row is truncated, so the leader and the servers that are down come first.
             return marks().stream()
                     .sorted(Comparator.comparing(mark -> mark.sign() != Sign.LEADS && mark.sign() != Sign.DOWN))
-                    .map(Mark::words)
+                    .map(Mark::description)
                     .collect(Texts.joining("; "));
         }
-        return event instanceof Event.Voted vote ? ServerMarks.vote(vote) : first().words();
+        return event instanceof Event.Voted vote ? ServerMarks.describeVote(vote) : first().description();
     }
 
     private String outcome() {
         return first().sign() == Sign.UNKNOWN
                 ? "with unknown outcome"
-                : first().sign().words();
+                : first().sign().legendText();
     }
 
     private String serverActions() {

@@ -21,7 +21,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
     public static final String TYPED = "typed by the learner";
 
     /** The history entry that describes a Kafka log truncation in a sentence. Its subject is the broker that truncated its log. */
-    public static final Note<String> DISCARDED = Note.text("discarded:");
+    public static final Note<String> LOG_TRUNCATION = Note.text("discarded:");
 
     /** The number of the workers' output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
     private static final int MAX_OUTPUT = 100;
@@ -74,7 +74,7 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
      * Returns this timeline if it has at most {@code maxMoments} moments, or else a copy in which consecutive acknowledged operations share
      * a moment.
      */
-    public Timeline folded(int maxMoments) {
+    public Timeline withMergedOperations(int maxMoments) {
         return moments.size() <= maxMoments ? this : Folding.of(this);
     }
 
@@ -86,11 +86,11 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
     }
 
     /** The time from the first moment to {@code moment}. */
-    public Duration since(Moment moment) {
-        return Duration.between(begin(), moment.at());
+    public Duration elapsedUntil(Moment moment) {
+        return Duration.between(startTime(), moment.at());
     }
 
-    public Instant begin() {
+    public Instant startTime() {
         return moments.isEmpty() ? Instant.EPOCH : moments.get(0).at();
     }
 

@@ -36,7 +36,7 @@ final class TimelineBuilder {
     private final LaneStates laneStates = new LaneStates();
     private final ServerMarks servers = new ServerMarks(laneStates);
     private final ClientMarks clients;
-    private final Map<String, FaultInterval> open = new HashMap<>();
+    private final Map<String, FaultInterval> openFaults = new HashMap<>();
     private final Map<String, List<Proof>> proofs = new HashMap<>();
     private final List<FaultInterval> faults = new ArrayList<>();
 
@@ -54,14 +54,15 @@ final class TimelineBuilder {
     void addEventsExcept(Predicate<Event> isOptional) {
         for (int index = 0; index < history.events().size(); index++) {
             Event event = history.events().get(index);
-            boolean isLeftOut = isOptional.test(event) && broken(List.of(event)).isEmpty();
+            boolean isLeftOut =
+                    isOptional.test(event) && failedClaims(List.of(event)).isEmpty();
             if (isLeftOut || clients.isMergedIntoItsEnd(index)) {
                 continue;
             }
             add(event);
         }
         laneStates.advanceTo(moments.size() + 1);
-        open.values().forEach(each -> faults.add(until(each, moments.size() + 1)));
+        openFaults.values().forEach(each -> faults.add(endingAt(each, moments.size() + 1)));
     }
 
     private void add(Event event) {
@@ -71,10 +72,10 @@ final class TimelineBuilder {
             addToLast(event);
             return;
         }
-        List<Mark> shown = marks.isEmpty() ? List.of(ObservationMarks.nothingNew()) : marks;
-        shown.forEach(mark -> laneStates.markPresent(mark.lane()));
+        List<Mark> shownMarks = marks.isEmpty() ? List.of(ObservationMarks.nothingNew()) : marks;
+        shownMarks.forEach(mark -> laneStates.markPresent(mark.lane()));
         List<Event> events = clients.eventsShownWith(event);
-        moments.add(new Moment(moments.size() + 1, event.shownAt(), shown, events, broken(events)));
+        moments.add(new Moment(moments.size() + 1, event.shownAt(), shownMarks, events, failedClaims(events)));
     }
 
     /** Attaches an event without marks, such as an observation that found no change, to the previous moment. */
@@ -82,7 +83,7 @@ final class TimelineBuilder {
         Moment last = moments.remove(moments.size() - 1);
         List<Event> events = new ArrayList<>(last.events());
         events.add(event);
-        moments.add(new Moment(last.number(), last.at(), last.marks(), events, broken(events)));
+        moments.add(new Moment(last.number(), last.at(), last.marks(), events, failedClaims(events)));
     }
 
     List<Moment> moments() {
@@ -97,7 +98,7 @@ final class TimelineBuilder {
         return faults;
     }
 
-    private List<String> broken(List<Event> events) {
+    private List<String> failedClaims(List<Event> events) {
         return evidenceByClaim.entrySet().stream()
                 .filter(each -> events.stream().anyMatch(each.getValue()::contains))
                 .map(Map.Entry::getKey)
@@ -106,16 +107,16 @@ final class TimelineBuilder {
 
     private List<Mark> marks(Event event) {
         if (event instanceof Event.Inflicted inflicted) {
-            return List.copyOf(inflicted(inflicted));
+            return List.copyOf(markFault(inflicted));
         }
         if (event instanceof Event.Healed healed) {
-            return healed(healed);
+            return markHeal(healed);
         }
         if (event instanceof Event.Done done) {
             endFaultsUndoneBy(done.proof());
         }
         if (event instanceof Event.LogSeen log) {
-            return List.of(ObservationMarks.read(log, lost(log)));
+            return List.of(ObservationMarks.ofTopicRead(log, lostRecordCount(log)));
         }
         return servers.marks(event)
                 .or(() -> clients.marks(event))
@@ -123,25 +124,25 @@ final class TimelineBuilder {
     }
 
     /** The number of records that were acknowledged in this trial and are missing from the log. */
-    private int lost(Event.LogSeen log) {
-        History until = history.part(0, history.events().indexOf(log) + 1);
-        return SentRecords.of(until.sinceLast(History.TRIAL).orElse(until), log.topic())
+    private int lostRecordCount(Event.LogSeen log) {
+        History historyUntilRead = history.part(0, history.events().indexOf(log) + 1);
+        return SentRecords.of(historyUntilRead.sinceLast(History.TRIAL).orElse(historyUntilRead), log.topic())
                 .map(sent -> sent.lost().size())
                 .orElse(0);
     }
 
-    private List<Mark> inflicted(Event.Inflicted event) {
+    private List<Mark> markFault(Event.Inflicted event) {
         int number = moments.size() + 1;
         Set<Lane> lanes =
                 event.proofs().stream().map(proof -> Lane.of(proof.node())).collect(Collectors.toSet());
-        open.put(event.fault(), new FaultInterval(event.fault(), lanes, number, number));
+        openFaults.put(event.fault(), new FaultInterval(event.fault(), lanes, number, number));
         proofs.put(event.fault(), event.proofs());
         event.proofs().forEach(servers::applyAction);
         return marks(lanes, Sign.FAULT, Texts.of("{0}{1}", event.fault(), evidence(event.proofs())));
     }
 
-    private List<Mark> healed(Event.Healed event) {
-        Set<Lane> lanes = end(event.fault())
+    private List<Mark> markHeal(Event.Healed event) {
+        Set<Lane> lanes = endFault(event.fault())
                 .map(FaultInterval::lanes)
                 .orElseGet(() -> event.proofs().stream()
                         .map(proof -> Lane.of(proof.node()))
@@ -156,34 +157,34 @@ final class TimelineBuilder {
      */
     private void endFaultsUndoneBy(Proof done) {
         Set<Verb> undone = UNDOES.getOrDefault(Verb.of(done), Set.of());
-        for (String fault : List.copyOf(open.keySet())) {
+        for (String fault : List.copyOf(openFaults.keySet())) {
             List<Proof> causes = proofs.getOrDefault(fault, List.of());
             if (!causes.isEmpty()
                     && causes.stream()
                             .allMatch(cause -> cause.node().equals(done.node()) && undone.contains(Verb.of(cause)))) {
-                end(fault);
+                endFault(fault);
             }
         }
     }
 
-    private Optional<FaultInterval> end(String fault) {
-        Optional<FaultInterval> ended = Optional.ofNullable(open.remove(fault));
-        ended.ifPresent(interval -> faults.add(until(interval, moments.size() + 1)));
+    private Optional<FaultInterval> endFault(String fault) {
+        Optional<FaultInterval> ended = Optional.ofNullable(openFaults.remove(fault));
+        ended.ifPresent(interval -> faults.add(endingAt(interval, moments.size() + 1)));
         return ended;
     }
 
     /** Marks each of the lanes. Only the first mark has the text, so that a fault on several servers is described once. */
-    private static List<Mark> marks(Set<Lane> lanes, Sign sign, String words) {
+    private static List<Mark> marks(Set<Lane> lanes, Sign sign, String description) {
         if (lanes.isEmpty()) {
-            return List.of(Mark.of(Lane.WORKBOOK, sign, words));
+            return List.of(Mark.of(Lane.WORKBOOK, sign, description));
         }
         List<Mark> marks = new ArrayList<>();
-        lanes.stream().sorted().forEach(lane -> marks.add(Mark.of(lane, sign, marks.isEmpty() ? words : "")));
+        lanes.stream().sorted().forEach(lane -> marks.add(Mark.of(lane, sign, marks.isEmpty() ? description : "")));
         return marks;
     }
 
-    private static FaultInterval until(FaultInterval interval, int number) {
-        return new FaultInterval(interval.words(), interval.lanes(), interval.from(), number);
+    private static FaultInterval endingAt(FaultInterval interval, int number) {
+        return new FaultInterval(interval.faultName(), interval.lanes(), interval.from(), number);
     }
 
     static String evidence(List<Proof> proofs) {

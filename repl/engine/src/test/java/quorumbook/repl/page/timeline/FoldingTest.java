@@ -14,10 +14,10 @@ class FoldingTest {
     void operationsThatWentWellShareAMoment() {
         IntStream.range(0, 1_000).forEach(each -> story.after(1).acknowledged("worker 2", "/x", "" + each, each));
         Timeline whole = Timeline.of(story.history(), List.of());
-        Timeline folded = whole.folded(100);
+        Timeline folded = whole.withMergedOperations(100);
 
         assertThat(folded.moments()).hasSizeLessThan(60);
-        assertThat(folded.moments().get(folded.moments().size() - 1).words())
+        assertThat(folded.moments().get(folded.moments().size() - 1).description())
                 .contains("1000 operations acknowledged, the last: worker 2: set /x = 999 acknowledged");
         assertThat(folded.moments())
                 .extracting(Moment::number)
@@ -34,7 +34,7 @@ class FoldingTest {
     @Test
     void everybodyIsAfterwardsWhatTheyWere() {
         Timeline whole = Timeline.of(story.history(), List.of());
-        Timeline folded = whole.folded(0);
+        Timeline folded = whole.withMergedOperations(0);
 
         assertThat(folded.moments().size()).isLessThan(whole.moments().size());
         for (Moment moment : folded.moments()) {
@@ -52,9 +52,9 @@ class FoldingTest {
         IntStream.range(0, 20).forEach(each -> story.after(1).acknowledged("worker 2", "/x", "" + each, each));
         Event broken = story.events().get(story.events().size() - 9);
         Timeline folded = Timeline.of(story.history(), List.of(new ClaimViolation("nothing is lost", List.of(broken))))
-                .folded(0);
+                .withMergedOperations(0);
 
-        assertThat(folded.momentOf(broken).orElseThrow().broken()).containsExactly("nothing is lost");
+        assertThat(folded.momentOf(broken).orElseThrow().failedClaims()).containsExactly("nothing is lost");
         assertThat(folded.momentOf(broken).orElseThrow().events()).hasSize(2);
     }
 
@@ -62,6 +62,6 @@ class FoldingTest {
     void aShortOneStaysAsItIs() {
         Timeline whole = Timeline.of(story.history(), List.of());
 
-        assertThat(whole.folded(500)).isSameAs(whole);
+        assertThat(whole.withMergedOperations(500)).isSameAs(whole);
     }
 }

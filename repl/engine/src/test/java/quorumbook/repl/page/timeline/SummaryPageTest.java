@@ -64,7 +64,7 @@ class SummaryPageTest {
         Story story = new Story().command("/stop", "stopped", 1, 2).after(5_000).command("/stop", "stopped", 3);
 
         assertThat(Summary.of(Timeline.of(story.history(), List.of())).rows())
-                .extracting(SummaryRow::words)
+                .extracting(SummaryRow::description)
                 .contains("zk1, zk2 stopped", "zk3 stopped");
     }
 

@@ -120,8 +120,8 @@ class TimelineInBrowserIT {
         JsonNode said = browser.value("[...document.querySelectorAll('tr[id] td.what')].map(cell => cell.innerText)");
         for (int each = 0; each < timeline.moments().size(); each++) {
             Moment moment = timeline.moments().get(each);
-            assertThat(said.get(each).asString()).startsWith(moment.words());
-            moment.broken().forEach(claim -> assertThat(said.toString()).contains("Broken here: " + claim));
+            assertThat(said.get(each).asString()).startsWith(moment.description());
+            moment.failedClaims().forEach(claim -> assertThat(said.toString()).contains("Broken here: " + claim));
         }
         assertThat(said).hasSize(timeline.moments().size());
     }

@@ -72,7 +72,7 @@ class TimelineTest {
         History history =
                 new History(given, List.of(Znodes.CZXID.of("$jobs/report").event(Instant.EPOCH, 7L)));
 
-        assertThat(Timeline.of(history, List.of()).moments().get(0).words())
+        assertThat(Timeline.of(history, List.of()).moments().get(0).description())
                 .isEqualTo("the lab created " + given.value("jobs") + "/report");
     }
 
@@ -81,7 +81,7 @@ class TimelineTest {
         Event seen = new Event.PartitionSeen(Instant.EPOCH, "orders", 0, OptionalInt.of(1), -1, List.of());
         History history = new History(Given.from(1).done(), List.of(seen));
 
-        assertThat(Timeline.of(history, List.of()).moments().get(0).words())
+        assertThat(Timeline.of(history, List.of()).moments().get(0).description())
                 .isEqualTo("orders-0: leader 1, leader epoch ?, ISR none");
     }
 
@@ -90,7 +90,7 @@ class TimelineTest {
         Story story = new Story().controls(2, 4).after(9_000).controls(1, 5);
         Timeline timeline = Timeline.of(story.history(), List.of());
 
-        assertThat(timeline.moments().get(1).words()).isEqualTo("kafka1 is the active controller in epoch 5");
+        assertThat(timeline.moments().get(1).description()).isEqualTo("kafka1 is the active controller in epoch 5");
         assertThat(timeline.state(Lane.of(NodeId.kafka(1)), 2)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 1)).contains(State.LEADS);
         assertThat(timeline.state(Lane.of(NodeId.kafka(2)), 2)).contains(State.SERVES);
@@ -110,7 +110,7 @@ class TimelineTest {
         assertThat(timeline.faults())
                 .singleElement()
                 .satisfies(fault -> assertThat(
-                                timeline.moments().get(fault.to() - 1).words())
+                                timeline.moments().get(fault.to() - 1).description())
                         .startsWith("zk2 started"));
     }
 
@@ -124,7 +124,7 @@ class TimelineTest {
                 .add(at -> new Event.SessionEnded(at, 0xb, Zxid.of(0x10000000dL), false));
 
         assertThat(Timeline.of(story.history(), List.of()).moments())
-                .extracting(Moment::words)
+                .extracting(Moment::description)
                 .containsExactly(
                         "you opened session 0xa",
                         "your session 0xa expired, zxid 0x10000000c",
@@ -163,9 +163,10 @@ class TimelineTest {
     void aFaultLastsUntilItIsHealed() {
         Timeline timeline = crash();
         assertThat(timeline.faults()).singleElement().satisfies(interval -> {
-            assertThat(interval.words()).isEqualTo("zk2 crashed");
-            assertThat(timeline.moments().get(interval.from() - 1).words()).startsWith("zk2 crashed");
-            assertThat(timeline.moments().get(interval.to() - 1).words()).startsWith("healed: zk2 crashed");
+            assertThat(interval.faultName()).isEqualTo("zk2 crashed");
+            assertThat(timeline.moments().get(interval.from() - 1).description())
+                    .startsWith("zk2 crashed");
+            assertThat(timeline.moments().get(interval.to() - 1).description()).startsWith("healed: zk2 crashed");
         });
     }
 
@@ -183,7 +184,7 @@ class TimelineTest {
         Story story = new Story().seen(Role.LEADER).after(1_000).add(at -> Story.done(at, 1, "killed"));
         story.after(30).seen(Role.LEADER).after(1_000).seen(Role.DOWN);
         assertThat(Timeline.of(story.history(), List.of()).moments())
-                .extracting(Moment::words)
+                .extracting(Moment::description)
                 .hasSize(2)
                 .last()
                 .asString()
@@ -195,7 +196,7 @@ class TimelineTest {
         Story story = new Story();
         story.invoked("worker 1", "/a", "1");
         assertThat(Timeline.of(story.history(), List.of()).moments())
-                .extracting(Moment::words)
+                .extracting(Moment::description)
                 .containsExactly("worker 1 asks: set /a = 1");
     }
 
@@ -209,7 +210,7 @@ class TimelineTest {
                         new Event.LogSeen(at, "payments", List.of(new Event.LogEntry(0, 0, Optional.of("k"), "kept"))));
 
         assertThat(Timeline.of(story.history(), List.of()).moments()).last().satisfies(moment -> {
-            assertThat(moment.words()).isEqualTo("read topic payments: 1 record; acknowledged, and lost: 1");
+            assertThat(moment.description()).isEqualTo("read topic payments: 1 record; acknowledged, and lost: 1");
             assertThat(moment.marks()).extracting(Mark::sign).containsExactly(Sign.LOST);
         });
     }
@@ -218,7 +219,7 @@ class TimelineTest {
     void aClaimIsMarkedWhereItBroke() {
         Event lost = lost(Story.ofACrash());
         Moment moment = crash().momentOf(lost).orElseThrow();
-        assertThat(moment.broken()).containsExactly("no acknowledged write is lost");
+        assertThat(moment.failedClaims()).containsExactly("no acknowledged write is lost");
         assertThat(moment.events()).hasSize(2);
     }
 

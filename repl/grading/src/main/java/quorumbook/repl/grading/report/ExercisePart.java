@@ -167,7 +167,7 @@ public final class ExercisePart {
                                 .filter(check -> !events(check, history).isEmpty())
                                 .map(check -> new ClaimViolation(headline(check).text(), events(check, history)))
                                 .toList())
-                .folded(MERGE_THRESHOLD);
+                .withMergedOperations(MERGE_THRESHOLD);
     }
 
     private static List<Event> events(CheckResult check, History history) {
