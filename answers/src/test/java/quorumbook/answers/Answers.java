@@ -115,6 +115,6 @@ final class Answers {
 
     static Answer changed(Answer answer, long seed, Expectation expectation) {
         return new Answer(
-                answer.lab(), answer.name(), answer.folder(), answer.text(), answer.portable(), seed, expectation);
+                answer.lab(), answer.name(), answer.folder(), answer.text(), answer.portableText(), seed, expectation);
     }
 }

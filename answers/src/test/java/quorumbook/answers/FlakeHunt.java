@@ -108,7 +108,7 @@ class FlakeHunt {
                 runtime,
                 answer.exercise().toString(),
                 answer.name(),
-                result.run().map(AnswerRun::took).orElse(Duration.ZERO),
+                result.run().map(AnswerRun::duration).orElse(Duration.ZERO),
                 result.isAsDeclared() && !result.detail().isEmpty() ? verdict + ", at the second try" : verdict,
                 result.isAsDeclared() || excused
                         ? Optional.empty()

@@ -73,7 +73,7 @@ final class LiveRuns {
                                 runtime,
                                 result.answer().id(),
                                 result.run()
-                                        .map(run -> run.took().toMillis() / 1e3)
+                                        .map(run -> run.duration().toMillis() / 1e3)
                                         .orElse(0.0),
                                 result.status(),
                                 result.isAsDeclared() ? result.detail() : "");

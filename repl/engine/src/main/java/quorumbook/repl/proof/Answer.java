@@ -14,11 +14,11 @@ import quorumbook.repl.input.Comments;
  *
  * @param folder the folder with the answer's file, its recording (a stored run) and its approved page (the expected failure text)
  * @param text the text that is submitted
- * @param portable the seed and the text, with the lesson's given values not filled in. Some of those values are local paths, so only this
+ * @param portableText the seed and the text, with the lesson's given values not filled in. Some of those values are local paths, so only this
  *     form is the same on every machine.
  */
 public record Answer(
-        Lab lab, String name, Path folder, String text, String portable, long seed, Expectation expectation) {
+        Lab lab, String name, Path folder, String text, String portableText, long seed, Expectation expectation) {
     /** A line of an answer that stands for all {@code run} blocks of the lesson. */
     public static final String LESSON_LINES = "// the lesson's own lines";
 
@@ -47,12 +47,12 @@ public record Answer(
 
     /** A hash of the seed and the whole text. */
     String digest() {
-        return Sha256.of(portable);
+        return Sha256.of(portableText);
     }
 
     /** A hash that ignores ordinary comments. It still changes if a comment moves lines, because a history contains line numbers. */
     String codeDigest() {
-        return Sha256.of(Comments.removeFrom(portable, DIRECTIVE.asPredicate()));
+        return Sha256.of(Comments.removeFrom(portableText, DIRECTIVE.asPredicate()));
     }
 
     public LessonId exercise() {

@@ -51,7 +51,8 @@ public record AnswerFolder(Path root, CourseContent content) {
             String text = read(file);
             // Each right answer has its own seed, so that a check which works for only one set of given values is
             // noticed.
-            answers.add(answer(lab, file, text, SEED + name(file).hashCode(), passes(lab, file, text)));
+            answers.add(
+                    answer(lab, file, text, SEED + name(file).hashCode(), expectationOfRightAnswer(lab, file, text)));
         }
         if (answers.isEmpty()) {
             throw new ProofException("%s has no right answer. Write one as %s."
@@ -59,25 +60,25 @@ public record AnswerFolder(Path root, CourseContent content) {
         }
         if (lab instanceof Drill drill) {
             for (String cause : drill.causes().ids()) {
-                requireRepair(drill, cause, answers);
-                answers.add(nothingDone(lab, drill.answerName(NOTHING_DONE, cause), Submission.CAUSE + " " + cause));
+                requireAnswerForCause(drill, cause, answers);
+                answers.add(emptyAnswer(lab, drill.answerName(NOTHING_DONE, cause), Submission.CAUSE + " " + cause));
             }
         } else {
-            answers.add(nothingDone(lab, NOTHING_DONE, ""));
+            answers.add(emptyAnswer(lab, NOTHING_DONE, ""));
         }
         for (Path file : files(folder(lab).resolve("wrong"))) {
             String text = read(file);
-            answers.add(answer(lab, file, text, SEED, caughtBy(lab, file, text)));
+            answers.add(answer(lab, file, text, SEED, expectationOfWrongAnswer(lab, file, text)));
         }
         requireDistinctNames(lab, answers);
         return answers;
     }
 
-    private Answer nothingDone(Lab lab, String name, String text) {
+    private Answer emptyAnswer(Lab lab, String name, String text) {
         return answer(lab, folder(lab).resolve(name + SUFFIX), text, SEED, new Expectation.NoProgress());
     }
 
-    private void requireRepair(Drill drill, String cause, List<Answer> answers) {
+    private void requireAnswerForCause(Drill drill, String cause, List<Answer> answers) {
         String name = drill.answerName("answer", cause);
         if (answers.stream()
                 .noneMatch(each -> each.name().equals(name)
@@ -87,37 +88,39 @@ public record AnswerFolder(Path root, CourseContent content) {
         }
     }
 
-    private Answer answer(Lab lab, Path file, String source, long usualSeed, Expectation expectation) {
-        String written = withIncludedAnswers(lab, file, source)
+    private Answer answer(Lab lab, Path file, String source, long defaultSeed, Expectation expectation) {
+        String expandedSource = withIncludedAnswers(lab, file, source)
                 .replace(
                         Answer.STARTER,
                         Answer.STARTER + "\n"
                                 + content.starter(LessonId.of(lab.id().toString()))
                                         .orElse(""));
-        if (lab instanceof Drill drill && Submission.answeredSeed(lab, written).isEmpty()) {
+        if (lab instanceof Drill drill
+                && Submission.answeredSeed(lab, expandedSource).isEmpty()) {
             throw new ProofException("%s: an answer to a drill needs the line '%s CAUSE', where CAUSE is one of %s."
                     .formatted(
                             file,
                             Submission.CAUSE,
                             String.join(", ", drill.causes().ids())));
         }
-        long seed = Submission.answeredSeed(lab, written).orElse(usualSeed);
+        long seed = Submission.answeredSeed(lab, expandedSource).orElse(defaultSeed);
         Lesson lesson = content.lesson(LessonId.of(lab.id().toString()));
-        String text = withLessonLines(written, lesson.filledWith(lab.given(seed).values()));
-        String portable = seed + "\n" + withLessonLines(written, lesson);
+        String text = withLessonLines(
+                expandedSource, lesson.filledWith(lab.given(seed).values()));
+        String portable = seed + "\n" + withLessonLines(expandedSource, lesson);
         return new Answer(lab, name(file), file.resolveSibling(""), text, portable, seed, expectation);
     }
 
     private String withIncludedAnswers(Lab lab, Path file, String source) {
         return source.lines()
                 .map(line -> line + "\n"
-                        + included(lab, file, line)
+                        + includedExercise(lab, file, line)
                                 .map(id -> read(folder(id).resolve("answer" + SUFFIX)) + "\n")
                                 .orElse(""))
                 .collect(Collectors.joining());
     }
 
-    private static Optional<LabId> included(Lab lab, Path file, String line) {
+    private static Optional<LabId> includedExercise(Lab lab, Path file, String line) {
         return switch (line) {
             // In answer.jsh itself, this line is an ordinary comment.
             case Answer.MODEL_ANSWER -> name(file).equals("answer") ? Optional.empty() : Optional.of(lab.id());
@@ -138,7 +141,7 @@ public record AnswerFolder(Path root, CourseContent content) {
                 .collect(Collectors.joining());
     }
 
-    private static Expectation passes(Lab lab, Path file, String text) {
+    private static Expectation expectationOfRightAnswer(Lab lab, Path file, String text) {
         boolean declared = text.lines().map(String::strip).anyMatch(PASSES_EXTENDED::equals);
         if (declared && lab.extendedCheck().isEmpty()) {
             throw new ProofException(
@@ -149,7 +152,7 @@ public record AnswerFolder(Path root, CourseContent content) {
                 : new Expectation.Passes();
     }
 
-    private static Expectation caughtBy(Lab lab, Path file, String text) {
+    private static Expectation expectationOfWrongAnswer(Lab lab, Path file, String text) {
         List<String> checks = lab.checksWithExtended().stream().map(Check::id).toList();
         return text.lines()
                 .findFirst()

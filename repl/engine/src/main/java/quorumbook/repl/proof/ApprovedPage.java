@@ -31,15 +31,15 @@ final class ApprovedPage {
 
     /** Describes the first line in which the run's page differs from the approved page. Empty if they match, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
-        return approved(answer).flatMap(approved -> {
+        return readApprovedLines(answer).flatMap(approved -> {
             // An approved page without "called" rows stays valid: the current page is compared without those rows too.
             boolean hasCalls = approved.stream().anyMatch(line -> line.startsWith(CALL_ROW));
-            List<String> seen = lines(answer, run).stream()
+            List<String> currentLines = lines(answer, run).stream()
                     .filter(line -> hasCalls || !line.startsWith(CALL_ROW))
                     .toList();
-            return lacksHeadlines(approved) && MistakeDigest.ofPage(approved).equals(MistakeDigest.ofPage(seen))
+            return lacksHeadlines(approved) && MistakeDigest.ofPage(approved).equals(MistakeDigest.ofPage(currentLines))
                     ? differenceInLessonErrors(answer, run)
-                    : difference(answer, approved, seen);
+                    : difference(answer, approved, currentLines);
         });
     }
 
@@ -53,16 +53,16 @@ final class ApprovedPage {
 
     /** Compares only the list of the lesson's failing commands. Unlike the wording of a verdict, that list does not depend on timing. */
     static Optional<String> differenceInLessonErrors(Answer answer, AnswerRun run) {
-        List<String> approved = approved(answer).orElse(List.of(NO_ERRORS)).stream()
+        List<String> approved = readApprovedLines(answer).orElse(List.of(NO_ERRORS)).stream()
                 .takeWhile(line -> !line.isEmpty())
                 .toList();
         return answer.runsLessonLines() ? difference(answer, approved, masked(lessonErrors(run))) : Optional.empty();
     }
 
-    private static Optional<String> difference(Answer answer, List<String> approved, List<String> seen) {
-        for (int index = 0; index < Math.max(approved.size(), seen.size()); index++) {
+    private static Optional<String> difference(Answer answer, List<String> approved, List<String> currentLines) {
+        for (int index = 0; index < Math.max(approved.size(), currentLines.size()); index++) {
             String before = index < approved.size() ? approved.get(index) : "(nothing)";
-            String now = index < seen.size() ? seen.get(index) : "(nothing)";
+            String now = index < currentLines.size() ? currentLines.get(index) : "(nothing)";
             if (!normalised(before).equals(normalised(now))) {
                 return Optional.of("%s:%d: the page differs from the approved one.\napproved: %s\nnow:      %s"
                         .formatted(answer.pageFile(), index + 1, before, now));
@@ -79,7 +79,7 @@ final class ApprovedPage {
                 .replaceAll(" {2,}", "  ");
     }
 
-    private static Optional<List<String>> approved(Answer answer) {
+    private static Optional<List<String>> readApprovedLines(Answer answer) {
         try {
             return Files.exists(answer.pageFile())
                     ? Optional.of(masked(SavedText.read(answer.pageFile())))

@@ -19,7 +19,7 @@ public sealed interface Expectation {
     record Passes() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {
-            return otherOutcome(report, Outcome.PASS);
+            return outcomeMismatch(report, Outcome.PASS);
         }
 
         @Override
@@ -32,7 +32,7 @@ public sealed interface Expectation {
     record PassesExtended() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {
-            return otherOutcome(report, Outcome.PASS)
+            return outcomeMismatch(report, Outcome.PASS)
                     .or(() -> report.extended().isPresent()
                             ? Optional.empty()
                             : Optional.of("The extended check did not run."));
@@ -49,7 +49,7 @@ public sealed interface Expectation {
         @Override
         public Optional<String> mismatch(Report report) {
             List<String> failed = checks(report, judged -> judged.verdict().outcome() == Outcome.FAIL);
-            return otherOutcome(report, Outcome.FAIL)
+            return outcomeMismatch(report, Outcome.FAIL)
                     .or(() -> failed.contains(check)
                             ? Optional.empty()
                             : Optional.of("The checks that fail are %s, not %s.".formatted(failed, check)));
@@ -67,7 +67,7 @@ public sealed interface Expectation {
         public Optional<String> mismatch(Report report) {
             List<String> passed = checks(report, judged -> judged.verdict().outcome() == Outcome.PASS);
             List<String> safety = checks(report, judged -> judged.check().isSafety());
-            return otherOutcome(report, Outcome.FAIL)
+            return outcomeMismatch(report, Outcome.FAIL)
                     .or(() -> passed.equals(safety)
                             ? Optional.empty()
                             : Optional.of("The checks that pass on the untouched lab are %s; the safety checks are %s."
@@ -80,13 +80,14 @@ public sealed interface Expectation {
         }
     }
 
-    private static Optional<String> otherOutcome(Report report, Outcome expected) {
+    private static Optional<String> outcomeMismatch(Report report, Outcome expected) {
         return report.outcome() == expected
                 ? Optional.empty()
-                : Optional.of("The verdict is %s, not %s.".formatted(word(report.outcome()), word(expected)));
+                : Optional.of(
+                        "The verdict is %s, not %s.".formatted(outcomeName(report.outcome()), outcomeName(expected)));
     }
 
-    private static String word(Outcome outcome) {
+    private static String outcomeName(Outcome outcome) {
         return outcome.name().toLowerCase(Locale.ROOT);
     }
 

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 public record Fingerprint(List<Failed> failed) {
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
     /** The four hexadecimal digits at the end of a given name, as in {@code /shop-4f2a}. */
-    private static final Pattern GIVEN = Pattern.compile("-[0-9a-f]{4}(?![0-9a-z])");
+    private static final Pattern GIVEN_SUFFIX = Pattern.compile("-[0-9a-f]{4}(?![0-9a-z])");
 
     /**
      * Matches a given name outside a path, or a list of such names. The match is masked completely, because the seed also decides which
      * names a text lists, such as the keys that move to another partition. The quantifier is possessive, because backtracking over a long
      * list would need a deep stack.
      */
-    private static final Pattern GIVEN_WORDS =
+    private static final Pattern GIVEN_NAMES =
             Pattern.compile("(?<![/\\w-])[a-z]+-[0-9a-f]{4}(?![0-9a-z/-])(?:, [a-z]+-[0-9a-f]{4}(?![0-9a-z/-]))*+");
 
     private static final Pattern HEXADECIMAL = Pattern.compile("0x[0-9a-f…]+");
@@ -58,11 +58,11 @@ public record Fingerprint(List<Failed> failed) {
     /** Parses the text of a verdict page, which has a line {@code ✗ headline  check}, and below it the rows "expected" and "actual". */
     public static Fingerprint ofPage(String page) {
         List<Failed> failed = new ArrayList<>();
-        List<String> waiting = new ArrayList<>();
+        List<String> pendingCheckIds = new ArrayList<>();
         String expected = "";
         for (String line : page.lines().toList()) {
             if (line.startsWith("✗ ")) {
-                waiting.add(line.substring(line.lastIndexOf(' ') + 1));
+                pendingCheckIds.add(line.substring(line.lastIndexOf(' ') + 1));
                 // The page of a wrong prediction has no "expected" row, so rebuild the text that its verdict stores.
                 expected = WRONG_ANSWER.matcher(line).replaceFirst("the result matches your prediction for $1: $2");
             } else if (line.startsWith("  expected ")) {
@@ -70,10 +70,10 @@ public record Fingerprint(List<Failed> failed) {
             } else if (line.startsWith("  actual ")) {
                 // Checks with the same expected and actual texts share one pair of rows, below the last of their
                 // headlines.
-                for (String check : waiting) {
+                for (String check : pendingCheckIds) {
                     failed.add(Failed.of(check, expected, line.substring("  actual ".length())));
                 }
-                waiting.clear();
+                pendingCheckIds.clear();
             }
         }
         return new Fingerprint(failed);
@@ -85,8 +85,8 @@ public record Fingerprint(List<Failed> failed) {
         masked = OWNER.matcher(masked).replaceAll("");
         masked = RETURNS.matcher(masked).replaceAll("(…) returns ");
         masked = ROUND.matcher(masked).replaceAll("$1 lost records that your program had reported as acknowledged");
-        masked = GIVEN_WORDS.matcher(masked).replaceAll("•");
-        masked = GIVEN.matcher(masked).replaceAll("-•");
+        masked = GIVEN_NAMES.matcher(masked).replaceAll("•");
+        masked = GIVEN_SUFFIX.matcher(masked).replaceAll("-•");
         masked = HEXADECIMAL.matcher(masked).replaceAll("0x•");
         masked = SEQUENTIAL.matcher(masked).replaceAll("•");
         masked = BROKER.matcher(masked).replaceAll("kafka•");

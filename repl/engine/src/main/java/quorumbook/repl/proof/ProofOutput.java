@@ -15,14 +15,14 @@ import quorumbook.repl.proof.ProofResult.Status;
 public final class ProofOutput {
     private final List<ProofResult> results = new ArrayList<>();
 
-    private final boolean namesCases;
+    private final boolean printsCaseIds;
 
     /**
-     * @param namesCases whether to print the id of a fault search's failing case, so that an author can add a randomly generated case to
+     * @param printsCaseIds whether to print the id of a fault search's failing case, so that an author can add a randomly generated case to
      *     the cases that always run
      */
-    public ProofOutput(boolean namesCases) {
-        this.namesCases = namesCases;
+    public ProofOutput(boolean printsCaseIds) {
+        this.printsCaseIds = printsCaseIds;
     }
 
     /** Counts the result and returns the text to print. The result's detail is omitted if the previous result had the same detail. */
@@ -31,8 +31,12 @@ public final class ProofOutput {
                 !results.isEmpty() && results.get(results.size() - 1).detail().equals(result.detail());
         results.add(result);
         Page.Builder page = Page.builder()
-                .indented(4, mark(result), Span.plain(" " + result.answer().id() + "  "), describe(result));
-        if (namesCases) {
+                .indented(
+                        4,
+                        statusSymbol(result),
+                        Span.plain(" " + result.answer().id() + "  "),
+                        describe(result));
+        if (printsCaseIds) {
             failedCase(result)
                     .ifPresent(id -> page.verbatim(Tone.PLAIN, "    The failing case is \"%s\".".formatted(id)));
         }
@@ -49,7 +53,7 @@ public final class ProofOutput {
                 .map(search -> search.cases().get(search.cases().size() - 1).id());
     }
 
-    private static Span mark(ProofResult result) {
+    private static Span statusSymbol(ProofResult result) {
         return switch (result.status()) {
             case AS_DECLARED -> Span.good("✓");
             case UNKNOWN -> Span.warning("?");

@@ -51,7 +51,7 @@ public record ProofResult(Answer answer, Status status, String detail, Optional<
                 .orElse(this);
     }
 
-    public ProofResult with(Status other, String otherDetail) {
-        return new ProofResult(answer, other, otherDetail, run);
+    public ProofResult with(Status newStatus, String newDetail) {
+        return new ProofResult(answer, newStatus, newDetail, run);
     }
 }

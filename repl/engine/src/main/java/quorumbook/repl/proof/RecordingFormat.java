@@ -37,13 +37,13 @@ final class RecordingFormat {
     static byte[] encode(String exercise, Recording recording, UnaryOperator<String> filter) throws IOException {
         AnswerRun run = recording.run();
         Header header = new Header(
-                VERSION, recording.inputs(), run.runtime(), run.took().toMillis(), run.errors());
+                VERSION, recording.inputs(), run.runtime(), run.duration().toMillis(), run.errors());
         String text = JSON.writeValueAsString(header) + "\n" + HistoryFile.text(exercise, run.history());
         return compress(filter.apply(text));
     }
 
     /** Adds the hash of the answer's code to the header. The history is not encoded again, so it keeps its original format. */
-    static byte[] withCode(byte[] recording, String digest) throws IOException {
+    static byte[] withCodeDigest(byte[] recording, String digest) throws IOException {
         String[] parts = headerAndHistory(recording);
         JsonNode header = JSON.readTree(parts[0]);
         header.withObjectProperty("inputs").put("code", digest);
@@ -72,13 +72,13 @@ final class RecordingFormat {
                 throw new IOException("it is not a recording of format " + VERSION);
             }
             Header header = JSON.readValue(parts[0], Header.class);
-            HistoryFile.Kept kept = HistoryFile.parse("history", parts[1]);
-            if (!kept.complaints().isEmpty()) {
-                throw new IOException(kept.complaints().get(0));
+            HistoryFile.Kept parsedFile = HistoryFile.parse("history", parts[1]);
+            if (!parsedFile.complaints().isEmpty()) {
+                throw new IOException(parsedFile.complaints().get(0));
             }
             Duration took = Duration.ofMillis(header.millis());
             return new Recording(
-                    header.inputs(), new AnswerRun(header.runtime(), took, header.errors(), kept.history()));
+                    header.inputs(), new AnswerRun(header.runtime(), took, header.errors(), parsedFile.history()));
         } catch (JacksonException e) {
             throw new IOException(e.getOriginalMessage(), e);
         } catch (HistoryFormatException e) {

@@ -17,14 +17,15 @@ import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.proof.ProofResult.Status;
 
 /** Stores each answer's run on real servers (a live run) as a recording beside the answer, and judges recordings again without servers. */
-public record Recordings(Versions versions, String command) {
+public record Recordings(Versions versions, String proveCommand) {
 
     /** Creates the recordings of the built-in exercises and, if {@code course} is present, of that course's exercises. */
     public static Recordings of(Optional<CourseFolder> course) {
         return new Recordings(
                 Versions.built(),
                 Platform.LAUNCHER + " prove"
-                        + course.map(own -> " --course \"" + own.root() + "\"").orElse(""));
+                        + course.map(courseFolder -> " --course \"" + courseFolder.root() + "\"")
+                                .orElse(""));
     }
 
     /** Recordings are committed to Git, so their size is limited. */
@@ -98,7 +99,8 @@ public record Recordings(Versions versions, String command) {
                 .map(difference -> result.with(
                         Status.DIFFERS,
                         "%s\nIf the new text is right, run:\n%s %s --replay --approve"
-                                .formatted(difference, command, answer.lab().id())))
+                                .formatted(
+                                        difference, proveCommand, answer.lab().id())))
                 .orElse(result);
     }
 
@@ -123,7 +125,7 @@ public record Recordings(Versions versions, String command) {
                                 .formatted(
                                         result.detail(),
                                         difference,
-                                        command,
+                                        proveCommand,
                                         answer.lab().id(),
                                         answer.name())
                                 .strip()))
@@ -156,7 +158,7 @@ public record Recordings(Versions versions, String command) {
         try {
             if (read(answer).inputs().code().isEmpty()) {
                 byte[] stored = StoredFile.bytes(answer.recordingFile());
-                AtomicFiles.write(answer.recordingFile(), RecordingFormat.withCode(stored, answer.codeDigest()));
+                AtomicFiles.write(answer.recordingFile(), RecordingFormat.withCodeDigest(stored, answer.codeDigest()));
             }
         } catch (IOException e) {
             throw new ProofException("Cannot write %s (%s).".formatted(answer.recordingFile(), e), e);
@@ -165,7 +167,7 @@ public record Recordings(Versions versions, String command) {
 
     private ProofResult stale(Answer answer, String why) {
         String detail = "%s Renew it with:\n%s %s --record --stale"
-                .formatted(why, command, answer.lab().id());
+                .formatted(why, proveCommand, answer.lab().id());
         return new ProofResult(answer, Status.STALE, detail, Optional.empty());
     }
 

@@ -19,11 +19,11 @@ final class RunComparison {
                 .or(() -> difference("phases", phases(live), phases(recorded)));
     }
 
-    private static Optional<String> difference(String what, List<String> live, List<String> recorded) {
+    private static Optional<String> difference(String aspect, List<String> live, List<String> recorded) {
         return live.equals(recorded)
                 ? Optional.empty()
                 : Optional.of("This run and its recording have different %s: %s now, and %s then."
-                        .formatted(what, without(live, recorded), without(recorded, live)));
+                        .formatted(aspect, without(live, recorded), without(recorded, live)));
     }
 
     /** The elements of {@code all} that are not in {@code others}. If the lists differ only in their order, returns the whole list. */
