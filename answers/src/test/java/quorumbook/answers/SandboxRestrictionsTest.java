@@ -30,7 +30,7 @@ class SandboxRestrictionsTest {
                     MODULES @ var random = RandomGenerator.of("L64X128MixRandom");
                     """)
     void findsWhatASandboxRestricts(ResourceLimit limit, String submission) {
-        assertThat(SandboxRestrictions.metBy(submission, LAB)).containsExactly(limit);
+        assertThat(SandboxRestrictions.hitBy(submission, LAB)).containsExactly(limit);
     }
 
     @ParameterizedTest
@@ -44,13 +44,13 @@ class SandboxRestrictionsTest {
                 "kafka-topics --list > topics.txt\nkafka-console-producer --topic names < topics.txt"
             })
     void ignoresWhatWorksInASandbox(String submission) {
-        assertThat(SandboxRestrictions.metBy(submission, LAB)).isEmpty();
+        assertThat(SandboxRestrictions.hitBy(submission, LAB)).isEmpty();
     }
 
     @Test
     void warnsOfNoneOfOurAnswers() {
         for (Answer answer : Answers.sample()) {
-            assertThat(SandboxRestrictions.metBy(answer.text(), answer.lab()))
+            assertThat(SandboxRestrictions.hitBy(answer.text(), answer.lab()))
                     .as(answer.id())
                     .isEmpty();
         }

@@ -245,7 +245,7 @@ final class PromptLauncher {
     private static void warmUp(AppContext app, Workbook workbook, Screen screen) {
         try {
             workbook.host().interpreters().warmUp();
-            Backends.Chosen chosen = app.chosen();
+            Backends.Chosen chosen = app.chosenRuntime();
             removeLeftovers(app, screen);
             if (Boolean.getBoolean(Training.IS_TRAINING_RUN)) {
                 // Called only to load its classes into the CDS archive. A training run, which creates that archive,

@@ -134,9 +134,10 @@ final class CheckCli implements Callable<Integer> {
         submission.remarks().forEach(remark -> screen.stream(Screen.Stream.ERR, Message.of("{0}\n", remark)));
         try (AppContext app = AppContext.begin(folders, runtime.choice())) {
             app.removeLeftovers(screen);
-            app.chosen().backend().disableBackgroundPulls();
+            app.chosenRuntime().backend().disableBackgroundPulls();
             content.lab(id)
-                    .ifPresent(lab -> app.chosen().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
+                    .ifPresent(lab ->
+                            app.chosenRuntime().backend().pullRequired(lab.cluster(), lab.demands(), screen::busy));
             screen.idle();
             return runAndJudge(
                     app, content, id, SolutionFiles.submission(file.orElse(Path.of("-")), submission.text()), screen);

@@ -18,7 +18,7 @@ final class Engines {
         Versions versions = Versions.built();
         // The supplier reads the backend's name each time, because the name changes if containers fail and processes
         // take over.
-        Backend backend = app.chosen().backend();
+        Backend backend = app.chosenRuntime().backend();
         Optional<String> course = content.customFolder().map(CourseFolder::digest);
         return () -> new Engine(
                 Version.ofQuorumbook(),

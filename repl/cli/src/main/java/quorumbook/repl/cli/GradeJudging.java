@@ -65,7 +65,7 @@ record GradeJudging(
         sandbox.require(app, screen);
         app.pullImages(tasks.stream().flatMap(task -> resultStore.content().lab(task.exercise()).stream()), screen);
         if (tasks.size() >= MIN_TASKS_FOR_ARCHIVES) {
-            app.chosen().backend().warmUp(app.run());
+            app.chosenRuntime().backend().warmUp(app.run());
         }
         Limits limits = Limits.defaults().withTotalTime(resultStore.timeLimit());
         Jobs parallelJobs = jobs.map(requestedJobs -> Jobs.requested(requestedJobs, tasks.size()))

@@ -73,8 +73,8 @@ final class LabCli implements Callable<Integer> {
         Lab lab = content.lab(Exercises.named(exercise.get(), content, spec)).orElseThrow();
         try (AppContext app = AppContext.begin(folders, runtime.choice())) {
             app.removeLeftovers(screen);
-            Clusters.Live live = app.clusters()
-                    .fresh(
+            Clusters.RunningCluster live = app.clusters()
+                    .replaceCluster(
                             project.isPresent() ? DebugLab.withLongSessions(lab.cluster()) : lab.cluster(),
                             screen::busy);
             Page prepared = project.isPresent() ? prepare(lab, live.cluster(), project.get()) : Page.empty();

@@ -225,8 +225,8 @@ final class ProveCli implements Callable<Integer> {
         try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
             app.removeLeftovers(screen);
             app.pullImages(answers.stream().map(Answer::lab), screen);
-            screen.busy(
-                    "running answers, with servers as " + app.chosen().backend().name());
+            screen.busy("running answers, with servers as "
+                    + app.chosenRuntime().backend().name());
             new LiveProof(app, content, jobs.orElseGet(Jobs::forThisMachine), walks.orElse(0))
                     .run(
                             answers,

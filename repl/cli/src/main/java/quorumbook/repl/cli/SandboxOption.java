@@ -67,7 +67,7 @@ final class SandboxOption {
         if (isContainer()) {
             try {
                 SandboxProvider.requireAvailable().pull(screen::busy);
-                app.sandbox().tryOut();
+                app.sandbox().verifyStartup();
             } catch (ClusterException e) {
                 throw withTrustHint(e);
             } finally {

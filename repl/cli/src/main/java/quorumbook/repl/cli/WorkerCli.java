@@ -85,7 +85,7 @@ final class WorkerCli implements Callable<Integer> {
         try (AppContext app = AppContext.begin(Places.ofThisUser(), runtime.choice())) {
             app.removeLeftovers(screen);
             sandbox.require(app, screen);
-            app.chosen().backend().pull(EnumSet.allOf(Software.class), screen::busy);
+            app.chosenRuntime().backend().pull(EnumSet.allOf(Software.class), screen::busy);
             Jobs slots = Jobs.requested(jobs.orElseGet(Jobs::forThisMachine), Integer.MAX_VALUE);
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
@@ -96,7 +96,9 @@ final class WorkerCli implements Callable<Integer> {
                     limit -> sandbox.runner(app, content, Limits.defaults().withTotalTime(limit), slots));
             screen.show(Page.of(Span.plain("Worker %s judges %d at a time, with servers as %s."
                     .formatted(
-                            setup.name(), setup.slots(), app.chosen().backend().name()))));
+                            setup.name(),
+                            setup.slots(),
+                            app.chosenRuntime().backend().name()))));
             QueueWorker worker = new QueueWorker(connection, setup, new Log(app, screen));
             try (OnSignal signal = new OnSignal(worker::stop)) {
                 worker.run();
@@ -111,7 +113,7 @@ final class WorkerCli implements Callable<Integer> {
         public void joined(long unfinished) {
             info("Joined a run with " + unfinished + (unfinished == 1 ? " job" : " jobs") + " left.");
             if (unfinished >= GradeJudging.MIN_TASKS_FOR_ARCHIVES) {
-                app.chosen().backend().warmUp(app.run());
+                app.chosenRuntime().backend().warmUp(app.run());
             }
         }
 

@@ -100,7 +100,7 @@ public final class Interpreters implements AutoCloseable {
         KafkaTools kafka = KafkaTools.open(
                 () -> ClassPaths.kafkaTools(app.places().home()),
                 ToolsArchive.fromLauncher(),
-                resources.warmTools(),
+                resources.toolsJvms(),
                 pipes);
         Path copies = app.run().folder().resolve("copies-" + COPY_FOLDER_COUNTER.incrementAndGet());
         return new Interpreters(
@@ -110,7 +110,7 @@ public final class Interpreters implements AutoCloseable {
                 launcher::firstFailure,
                 new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
                 Optional.empty(),
-                List.of(launcher, resources.workers()));
+                List.of(launcher, resources.workerLauncher()));
     }
 
     /**
@@ -151,7 +151,7 @@ public final class Interpreters implements AutoCloseable {
 
     /** The limits that this submission has hit so far, such as {@code limit: memory}, each with a description. */
     public List<String> limits() {
-        return sandbox.map(Sandbox::limits).orElse(List.of());
+        return sandbox.map(Sandbox::limitNotes).orElse(List.of());
     }
 
     /** Adds to {@link #limits} the restrictions of the sandbox that may be why this submission did not pass. */

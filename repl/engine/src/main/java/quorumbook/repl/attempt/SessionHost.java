@@ -182,7 +182,7 @@ public final class SessionHost implements AutoCloseable {
     }
 
     Optional<ClusterWatch> watch() {
-        return clusters.flatMap(Clusters::live).map(Clusters.Live::watch);
+        return clusters.flatMap(Clusters::current).map(Clusters.RunningCluster::watch);
     }
 
     private ClusterPreparation.Source source(AttemptSession session, boolean onNewServers) {

@@ -46,8 +46,8 @@ public final class AppContext implements AutoCloseable {
     private final AttemptResources mainResources;
     private Optional<SandboxProvider> provider = Optional.empty();
     private Optional<CompilerPool> compilers = Optional.empty();
-    private Optional<Backends.Chosen> chosen = Optional.empty();
-    private Optional<Backend> onStandardPorts = Optional.empty();
+    private Optional<Backends.Chosen> chosenRuntime = Optional.empty();
+    private Optional<Backend> standardPortsBackend = Optional.empty();
 
     // A separate lock, so that close() need not wait while the leftover servers of earlier runs are being stopped.
     private final Object cleanupLock = new Object();
@@ -56,13 +56,13 @@ public final class AppContext implements AutoCloseable {
     private final List<AttemptResources> jobResources = new ArrayList<>();
     private final List<StandaloneBroker> brokers = new ArrayList<>();
     private volatile boolean closed;
-    private volatile Consumer<String> notices = message -> {};
+    private volatile Consumer<String> noticeListener = message -> {};
 
     private AppContext(Places places, RuntimeChoice choice, Run run) {
         this.places = places;
         this.choice = choice;
         this.run = run;
-        this.mainResources = new AttemptResources(() -> chosen().backend(), run);
+        this.mainResources = new AttemptResources(() -> chosenRuntime().backend(), run);
     }
 
     /** Starts a run and returns its context. A shutdown hook closes the context on any exit of the JVM, except on SIGKILL. */
@@ -111,17 +111,17 @@ public final class AppContext implements AutoCloseable {
      *
      * @throws quorumbook.labs.cluster.ClusterException if no runtime works on this machine
      */
-    public synchronized Backends.Chosen chosen() {
-        if (chosen.isEmpty()) {
-            chosen = Optional.of(
-                    Backends.chooseWithFallback(choice, Backends.all(), message -> notices.accept(message)));
+    public synchronized Backends.Chosen chosenRuntime() {
+        if (chosenRuntime.isEmpty()) {
+            chosenRuntime = Optional.of(
+                    Backends.chooseWithFallback(choice, Backends.all(), message -> noticeListener.accept(message)));
         }
-        return chosen.get();
+        return chosenRuntime.get();
     }
 
     /** Makes this screen report any later change of the runtime, above the line that is being typed. */
     public void reportTo(Screen screen) {
-        notices = message -> screen.showEvent(Page.of(Span.warning(message)));
+        noticeListener = message -> screen.showEvent(Page.of(Span.warning(message)));
     }
 
     /** Pulls the missing images of these exercises now, so that the download does not count against any time limit. */
@@ -131,7 +131,7 @@ public final class AppContext implements AutoCloseable {
                 .flatMap(spec -> spec.software().stream())
                 .collect(Collectors.toSet());
         try {
-            chosen().backend().pull(software, screen::busy);
+            chosenRuntime().backend().pull(software, screen::busy);
         } finally {
             screen.idle();
         }
@@ -139,7 +139,7 @@ public final class AppContext implements AutoCloseable {
 
     /** Whether servers can be started now. If a sandbox was requested earlier, sandboxes must be available too. May take some seconds. */
     public boolean isRuntimeAvailable() {
-        return chosen().backend().availability() instanceof Availability.Available
+        return chosenRuntime().backend().availability() instanceof Availability.Available
                 && requestedProvider()
                         .flatMap(SandboxProvider::unavailableReason)
                         .isEmpty();
@@ -161,19 +161,19 @@ public final class AppContext implements AutoCloseable {
 
     /** Creates a separate set of clusters and JVMs for one of several parallel jobs. Closing this object closes that set too. */
     public synchronized AttemptResources newResources() {
-        return newResources(chosen().backend());
+        return newResources(chosenRuntime().backend());
     }
 
     /** Like {@link #newResources()}, with clusters on ports 2181 and 9092 if those are free. */
     public synchronized AttemptResources newResourcesOnStandardPorts() {
-        if (onStandardPorts.isEmpty()) {
-            onStandardPorts = Optional.of(chosen().backend().onStandardPorts());
+        if (standardPortsBackend.isEmpty()) {
+            standardPortsBackend = Optional.of(chosenRuntime().backend().onStandardPorts());
         }
-        return newResources(onStandardPorts.get());
+        return newResources(standardPortsBackend.get());
     }
 
     /** Starts a Kafka node that belongs to no exercise, always as a process. Closing this context also stops the node. */
-    public synchronized StandaloneBroker broker(Map<String, String> settings) {
+    public synchronized StandaloneBroker startBroker(Map<String, String> settings) {
         if (closed) {
             throw new ClusterException(CLOSING);
         }
@@ -205,14 +205,14 @@ public final class AppContext implements AutoCloseable {
             }
             // List the dead runs first. A run that dies after this line keeps its folder, so that the next start can
             // find that run's servers.
-            List<String> dead = run.dead();
+            List<String> deadRuns = run.dead();
             List<String> messages = new ArrayList<>();
             boolean allRemoved = true;
             for (Backend backend : Backends.all()) {
                 allRemoved &= tryRemoval(() -> messages.addAll(backend.sweep(run)), messages);
             }
             if (allRemoved) { // otherwise the next start needs the folders to find the remaining leftovers
-                tryRemoval(() -> dead.forEach(each -> remove(run.folder(each))), messages);
+                tryRemoval(() -> deadRuns.forEach(each -> remove(run.folder(each))), messages);
             }
             // This thread is interrupted if the learner leaves the exercise that began the cleanup. A later call then
             // completes the cleanup.
@@ -238,8 +238,8 @@ public final class AppContext implements AutoCloseable {
 
     /** Like {@link #removeLeftovers()}, but prints its messages, and any later change of the runtime, on the screen's standard error. */
     public void removeLeftovers(Screen screen) {
-        notices = sentence -> screen.stream(Screen.Stream.ERR, Texts.of("{0}\n", sentence));
-        removeLeftovers().forEach(notices);
+        noticeListener = sentence -> screen.stream(Screen.Stream.ERR, Texts.of("{0}\n", sentence));
+        removeLeftovers().forEach(noticeListener);
     }
 
     @Override

@@ -13,9 +13,9 @@ import quorumbook.repl.engine.worker.WorkerJvmPool;
 public final class AttemptResources implements AutoCloseable {
     private final Supplier<Backend> backend;
     private final Run run;
-    private final ProcessLauncher workers = new ProcessLauncher();
+    private final ProcessLauncher workerLauncher = new ProcessLauncher();
     private final WorkerJvmPool warmPool =
-            WorkerJvmPool.of(LearnerArchive.settings().withLauncher(workers));
+            WorkerJvmPool.of(LearnerArchive.settings().withLauncher(workerLauncher));
     private final ToolsJvmCache toolsJvms = new ToolsJvmCache();
     private Optional<Clusters> clusters = Optional.empty();
     private boolean closed;
@@ -41,11 +41,11 @@ public final class AttemptResources implements AutoCloseable {
         return warmPool;
     }
 
-    public ProcessLauncher workers() {
-        return workers;
+    public ProcessLauncher workerLauncher() {
+        return workerLauncher;
     }
 
-    public ToolsJvmCache warmTools() {
+    public ToolsJvmCache toolsJvms() {
         return toolsJvms;
     }
 

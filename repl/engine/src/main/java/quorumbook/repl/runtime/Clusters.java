@@ -33,18 +33,18 @@ public final class Clusters implements AutoCloseable {
     private final Backend backend;
     private final Run run;
     private final SpareCluster spare;
-    private volatile Optional<Live> live = Optional.empty();
-    private Optional<Attempt> last = Optional.empty();
+    private volatile Optional<RunningCluster> current = Optional.empty();
+    private Optional<Attempt> lastAttempt = Optional.empty();
     /** How to recover the last attempt's servers so that they can become the spare cluster, if that is possible. */
     private Optional<BrokerRecovery> recovery = Optional.empty();
     /** The thread that shuts down a cluster which the spare cluster has replaced. */
     private Optional<Thread> shutdownThread = Optional.empty();
 
     /** The cluster spec that {@link #startAhead} has requested during this attempt. */
-    private Optional<ClusterSpec> startedAhead = Optional.empty();
+    private Optional<ClusterSpec> specStartedAhead = Optional.empty();
 
-    private boolean looksAhead;
-    private volatile boolean ended;
+    private boolean startsSparesEarly;
+    private volatile boolean closedPermanently;
 
     public Clusters(Backend backend, Run run) {
         this.backend = backend;
@@ -53,7 +53,7 @@ public final class Clusters implements AutoCloseable {
     }
 
     /** A running cluster and its monitor. */
-    public record Live(Cluster cluster, ClusterWatch watch) implements AutoCloseable {
+    public record RunningCluster(Cluster cluster, ClusterWatch watch) implements AutoCloseable {
         @Override
         public void close() {
             watch.close();
@@ -69,7 +69,7 @@ public final class Clusters implements AutoCloseable {
      * Begins an attempt on the current cluster if it has the right spec and can be verified as clean, and otherwise on a new cluster.
      *
      * <p>A spare cluster that is ready is preferred even if the current cluster can be cleaned, because one of the two clusters must be
-     * shut down anyway. With {@link #lookAhead} on, both clusters are kept and the current cluster is tried first.
+     * shut down anyway. With {@link #startSparesEarly} on, both clusters are kept and the current cluster is tried first.
      */
     public synchronized Attempt begin(Lab lab, long seed, Progress progress) throws Exception {
         requireCapabilities(lab);
@@ -77,22 +77,22 @@ public final class Clusters implements AutoCloseable {
         if (!spare.has(spec)) {
             spare.close();
         }
-        boolean fits = last.isPresent()
-                && last.get().cluster().spec().equals(spec)
-                && meetsDemands(last.get().cluster(), lab);
-        if (fits && (looksAhead || !spare.isReady())) {
+        boolean currentClusterFits = lastAttempt.isPresent()
+                && lastAttempt.get().cluster().spec().equals(spec)
+                && meetsDemands(lastAttempt.get().cluster(), lab);
+        if (currentClusterFits && (startsSparesEarly || !spare.isReady())) {
             progress.phase("cleaning the cluster");
-            ResetResult result = Reset.clean(last.get().bench());
+            ResetResult result = Reset.clean(lastAttempt.get().bench());
             if (result instanceof ResetResult.Clean) {
                 progress.phase("preparing the exercise");
-                Attempt before = last.get();
-                last = Optional.empty();
+                Attempt before = lastAttempt.get();
+                lastAttempt = Optional.empty();
                 return rememberAsLast(Attempt.begin(lab, before, seed));
             }
             LOG.warn("another cluster is taken, since the old one is not reusable: {}", result);
         }
         Attempt attempt = beginFresh(lab, seed, progress);
-        if (looksAhead && (fits || isNotReusable(attempt))) {
+        if (startsSparesEarly && (currentClusterFits || isNotReusable(attempt))) {
             recovery = BrokerRecovery.from(attempt.bench());
             startSpareFor(attempt);
         }
@@ -104,14 +104,15 @@ public final class Clusters implements AutoCloseable {
         requireCapabilities(lab);
         ClusterSpec spec = lab.cluster(lab.given(seed));
         backend.pullRequired(spec, lab.demands(), progress);
-        if (!meetsDemands(fresh(spec, progress).cluster(), lab)) {
+        if (!meetsDemands(replaceCluster(spec, progress).cluster(), lab)) {
             // The cluster was a spare that had started as processes before the container image was pulled, so start
             // another cluster.
-            fresh(spec, progress);
+            replaceCluster(spec, progress);
         }
         ZooKeeperPreload.awaitFor(spec, progress);
         progress.phase("preparing the exercise");
-        Attempt attempt = rememberAsLast(Attempt.begin(lab, live.orElseThrow().cluster(), seed));
+        Attempt attempt =
+                rememberAsLast(Attempt.begin(lab, current.orElseThrow().cluster(), seed));
         Reset.warmUp(attempt.bench());
         return attempt;
     }
@@ -133,20 +134,20 @@ public final class Clusters implements AutoCloseable {
     }
 
     private Attempt rememberAsLast(Attempt attempt) {
-        last = Optional.of(attempt);
-        startedAhead = Optional.empty();
+        lastAttempt = Optional.of(attempt);
+        specStartedAhead = Optional.empty();
         return attempt;
     }
 
     private void closeLastAttempt() {
-        last.ifPresent(Attempt::close);
-        last = Optional.empty();
+        lastAttempt.ifPresent(Attempt::close);
+        lastAttempt = Optional.empty();
         recovery = Optional.empty();
     }
 
     /** Replaces the current cluster with a ready cluster of that spec, which is unused or was recovered after its last use. */
-    public synchronized Live fresh(ClusterSpec spec, Progress progress) {
-        if (ended) {
+    public synchronized RunningCluster replaceCluster(ClusterSpec spec, Progress progress) {
+        if (closedPermanently) {
             closeCurrent();
             throw new ClusterException("The workbook is closing.");
         }
@@ -165,7 +166,7 @@ public final class Clusters implements AutoCloseable {
                 shutdownThread.ifPresent(Clusters::await);
                 backend.bringUp(spec, run, START_TIMEOUT, progress, this::watch);
             }
-            return live.orElseThrow();
+            return current.orElseThrow();
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -176,13 +177,13 @@ public final class Clusters implements AutoCloseable {
      * Makes this the current cluster and monitors it. The backend calls this while the cluster is starting, so that the start can be shown.
      */
     private void watch(Cluster cluster) {
-        live.ifPresent(Live::close);
-        live = Optional.of(new Live(cluster, ClusterWatch.over(cluster)));
+        current.ifPresent(RunningCluster::close);
+        current = Optional.of(new RunningCluster(cluster, ClusterWatch.over(cluster)));
     }
 
     /** The current cluster, if any, which may still be starting. Never blocks. */
-    public Optional<Live> live() {
-        return live;
+    public Optional<RunningCluster> current() {
+        return current;
     }
 
     /**
@@ -190,7 +191,7 @@ public final class Clusters implements AutoCloseable {
      * same exercise need not wait. This takes the memory of a second cluster, and is meant for a learner who retries often.
      */
     public synchronized void startSpareIfNotReusable() {
-        last.filter(Clusters::isNotReusable).ifPresent(this::startSpareFor);
+        lastAttempt.filter(Clusters::isNotReusable).ifPresent(this::startSpareFor);
     }
 
     /**
@@ -202,17 +203,18 @@ public final class Clusters implements AutoCloseable {
     public synchronized void startAhead(Lab next, boolean onNewServers) {
         ClusterSpec spec = next.cluster();
         boolean reusesCluster = !onNewServers
-                && last.filter(attempt -> attempt.cluster().spec().equals(spec) && !isNotReusable(attempt))
+                && lastAttempt
+                        .filter(attempt -> attempt.cluster().spec().equals(spec) && !isNotReusable(attempt))
                         .isPresent();
-        if (!ended && !reusesCluster && refusal(next).isEmpty()) {
-            startedAhead = Optional.of(spec);
+        if (!closedPermanently && !reusesCluster && refusal(next).isEmpty()) {
+            specStartedAhead = Optional.of(spec);
             spare.startIfAbsent(spec, cluster -> warm(next, cluster));
         }
     }
 
     /** Shuts down the servers of {@link #startAhead} if they are still starting, so that they take no processor time from a check. */
     public synchronized void cancelStartAhead() {
-        if (startedAhead.filter(spare::has).isPresent() && !spare.isReady()) {
+        if (specStartedAhead.filter(spare::has).isPresent() && !spare.isReady()) {
             spare.close();
         }
     }
@@ -228,8 +230,8 @@ public final class Clusters implements AutoCloseable {
      * every attempt with that spec does so, or the previous attempt did. The spare is kept until it is needed, and used servers that can be
      * recovered become the next spare.
      */
-    public synchronized void lookAhead(boolean on) {
-        looksAhead = on;
+    public synchronized void startSparesEarly(boolean on) {
+        startsSparesEarly = on;
     }
 
     private static boolean isNotReusable(Attempt attempt) {
@@ -254,7 +256,7 @@ public final class Clusters implements AutoCloseable {
 
     /** Shuts down all clusters, and refuses to start another. */
     public void closePermanently() {
-        ended = true;
+        closedPermanently = true;
         close();
     }
 
@@ -277,16 +279,16 @@ public final class Clusters implements AutoCloseable {
 
     private void closeCurrent() {
         closeLastAttempt();
-        live.ifPresent(Live::close);
-        live = Optional.empty();
+        current.ifPresent(RunningCluster::close);
+        current = Optional.empty();
     }
 
     /** Recovers the current cluster in the background, where it becomes the next spare. */
     private void recoverInBackground(BrokerRecovery recoveryPlan) {
-        Lab lab = last.orElseThrow().lab();
-        Live used = live.orElseThrow();
-        last = Optional.empty();
-        live = Optional.empty();
+        Lab lab = lastAttempt.orElseThrow().lab();
+        RunningCluster used = current.orElseThrow();
+        lastAttempt = Optional.empty();
+        current = Optional.empty();
         recovery = Optional.empty();
         used.watch().close();
         spare.recover(used.cluster(), recoveryPlan, cluster -> warm(lab, cluster));
@@ -297,13 +299,13 @@ public final class Clusters implements AutoCloseable {
      */
     private void closeCurrentInBackground() {
         Optional<Thread> earlier = shutdownThread;
-        Optional<Attempt> attempt = last;
-        Optional<Live> cluster = live;
-        last = Optional.empty();
-        live = Optional.empty();
+        Optional<Attempt> attempt = lastAttempt;
+        Optional<RunningCluster> cluster = current;
+        lastAttempt = Optional.empty();
+        current = Optional.empty();
         Thread thread = DaemonThreads.start("quorumbook-ending", () -> {
             attempt.ifPresent(Attempt::close);
-            cluster.ifPresent(Live::close);
+            cluster.ifPresent(RunningCluster::close);
             earlier.ifPresent(Clusters::await);
         });
         shutdownThread = Optional.of(thread);

@@ -9,25 +9,25 @@ import quorumbook.labs.cluster.Progress;
  */
 final class ForwardingProgress implements Progress {
     private Progress listener = Progress.silent();
-    private Consumer<Progress> latest = any -> {};
+    private Consumer<Progress> latestReport = any -> {};
 
-    synchronized void forwardTo(Progress waiting) {
-        listener = waiting;
-        latest.accept(waiting);
+    synchronized void forwardTo(Progress newListener) {
+        listener = newListener;
+        latestReport.accept(newListener);
     }
 
     @Override
-    public void phase(String words) {
-        forward(each -> each.phase(words));
+    public void phase(String description) {
+        forward(each -> each.phase(description));
     }
 
     @Override
-    public void skippable(String words, Runnable skip) {
-        forward(each -> each.skippable(words, skip));
+    public void skippable(String description, Runnable skip) {
+        forward(each -> each.skippable(description, skip));
     }
 
     private synchronized void forward(Consumer<Progress> report) {
-        latest = report;
+        latestReport = report;
         report.accept(listener);
     }
 }

@@ -17,7 +17,9 @@ public final class JavaLevelNotes {
 
     static List<String> of(List<Refusal> refusals) {
         return Stream.concat(
-                        refusals.stream().limit(MAX_LINES).map(each -> line(each.line(), each.text(), each.needs())),
+                        refusals.stream()
+                                .limit(MAX_LINES)
+                                .map(each -> noteForLine(each.line(), each.text(), each.needs())),
                         refusals.stream().mapToInt(Refusal::needs).max().stream()
                                 .mapToObj(JavaLevelNotes::remedy))
                 .toList();
@@ -28,28 +30,29 @@ public final class JavaLevelNotes {
     }
 
     /** Every note that this submission can get, on any grader. */
-    public static Stream<String> possible(String submission) {
+    public static Stream<String> allPossibleNotes(String submission) {
         List<String> lines = submission.lines().toList();
         return IntStream.rangeClosed(OLDEST_RELEASE + 1, NEWEST_RELEASE)
                 .boxed()
-                .flatMap(needs -> Stream.concat(
-                        Stream.of(remedy(needs)),
-                        IntStream.range(0, lines.size()).mapToObj(index -> line(index + 1, lines.get(index), needs))));
+                .flatMap(requiredRelease -> Stream.concat(
+                        Stream.of(remedy(requiredRelease)),
+                        IntStream.range(0, lines.size())
+                                .mapToObj(index -> noteForLine(index + 1, lines.get(index), requiredRelease))));
     }
 
-    private static String line(int number, String text, int needs) {
+    private static String noteForLine(int number, String text, int requiredRelease) {
         // Replace control characters, because the notes are printed on the teacher's terminal.
         String code = text.strip().replaceAll("\\p{Cc}", " ");
         boolean isLong = code.codePointCount(0, code.length()) > MAX_QUOTED_LENGTH;
         String quoted = isLong ? code.substring(0, code.offsetByCodePoints(0, MAX_QUOTED_LENGTH)) + "…" : code;
         return Texts.of(
                 "limit: java (line {0} needs Java {1}, which is newer than the Java of the grader: {2})",
-                number, needs, quoted);
+                number, requiredRelease, quoted);
     }
 
-    private static String remedy(int needs) {
+    private static String remedy(int requiredRelease) {
         return Texts.of(
                 "limit: java (a teacher can allow Java {0} by grading on JDK {0} or newer, with an image of that Java in QUORUMBOOK_IMAGE_SANDBOX)",
-                needs);
+                requiredRelease);
     }
 }

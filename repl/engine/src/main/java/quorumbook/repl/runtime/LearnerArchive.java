@@ -24,12 +24,12 @@ public record LearnerArchive(Path file) {
     static Optional<Path> siblingArchive(String prefix) {
         return Optional.ofNullable(System.getProperty(ARCHIVE_PROPERTY))
                 .map(Path::of)
-                .map(own -> own.resolveSibling(prefix + own.getFileName()));
+                .map(mainArchive -> mainArchive.resolveSibling(prefix + mainArchive.getFileName()));
     }
 
     /** The settings of the agent JVM, including its archive if the launcher started this JVM. */
     public static LearnerSettings settings() {
-        LearnerSettings settings = OwnLibraries.settingsAfter(ClassPaths.learner());
+        LearnerSettings settings = OwnLibraries.agentSettings(ClassPaths.learner());
         return fromLauncher()
                 .map(archive -> settings.withArchive(archive.file()))
                 .orElse(settings);

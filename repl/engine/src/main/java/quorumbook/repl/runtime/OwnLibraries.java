@@ -27,10 +27,10 @@ public final class OwnLibraries {
 
     /** @throws IllegalArgumentException if a library cannot be read; the message is for the learner */
     public static void use(List<Path> libraries) {
-        Map<Path, Set<String>> found = new LinkedHashMap<>();
+        Map<Path, Set<String>> packagesByLibrary = new LinkedHashMap<>();
         for (Path library : libraries) {
             try {
-                found.put(library.toAbsolutePath().normalize(), packagesIn(library));
+                packagesByLibrary.put(library.toAbsolutePath().normalize(), packagesIn(library));
             } catch (IOException | UncheckedIOException e) {
                 throw new IllegalArgumentException(
                         Message.of(
@@ -38,14 +38,14 @@ public final class OwnLibraries {
                         e);
             }
         }
-        packages = found;
+        packages = packagesByLibrary;
     }
 
     /**
      * The agent JVM's settings, with the learner's libraries last on the class path. Quorumbook's jars and the agent come first, because
      * the class data sharing archive is valid only if the class path begins with them.
      */
-    static LearnerSettings settingsAfter(List<Path> bundledJars) {
+    static LearnerSettings agentSettings(List<Path> bundledJars) {
         if (packages.isEmpty()) {
             return LearnerSettings.of(bundledJars);
         }

@@ -53,7 +53,7 @@ public final class Sandbox {
      *
      * @throws ClusterException with the container engine's reason, if the JVM does not start
      */
-    public void tryOut() {
+    public void verifyStartup() {
         launcher.verifyStartup(settings.spec());
     }
 
@@ -91,13 +91,13 @@ public final class Sandbox {
 
     /** Records the sandbox restrictions and Java version limits that may explain why a submission did not pass. */
     public void explainFailure(String submission, Lab lab, Optional<LearnerJava> java) {
-        reachedLimits.addAll(SandboxRestrictions.metBy(submission, lab));
-        java.ifPresent(open -> javaLevelNotes =
-                JavaLevelNotes.of(open.refusals(submission, Connections.placeholdersFor(lab.cluster()))));
+        reachedLimits.addAll(SandboxRestrictions.hitBy(submission, lab));
+        java.ifPresent(learnerJava -> javaLevelNotes =
+                JavaLevelNotes.of(learnerJava.refusals(submission, Connections.placeholdersFor(lab.cluster()))));
     }
 
     /** A note for each limit that was reached, such as {@code "limit: output (printed more than it may)"}. */
-    public List<String> limits() {
+    public List<String> limitNotes() {
         Set<ResourceLimit> all = new TreeSet<>(launcher.reachedLimits());
         all.addAll(reachedLimits);
         return Stream.concat(javaLevelNotes.stream(), all.stream().map(ResourceLimit::note))
@@ -106,18 +106,18 @@ public final class Sandbox {
 
     /** Wraps the output so that it forwards at most {@link #MAX_OUTPUT_CHARACTERS} characters and drops the rest. */
     public Output capped(Output output) {
-        AtomicLong left = new AtomicLong(MAX_OUTPUT_CHARACTERS);
+        AtomicLong remainingCharacters = new AtomicLong(MAX_OUTPUT_CHARACTERS);
         return new Output() {
             @Override
             public void out(String text) {
-                if (mayPass(text)) {
+                if (fitsOutputLimit(text)) {
                     output.out(text);
                 }
             }
 
             @Override
             public void err(String text) {
-                if (mayPass(text)) {
+                if (fitsOutputLimit(text)) {
                     output.err(text);
                 }
             }
@@ -129,13 +129,13 @@ public final class Sandbox {
 
             @Override
             public void event(String sentence) {
-                if (mayPass(sentence)) {
+                if (fitsOutputLimit(sentence)) {
                     output.event(sentence);
                 }
             }
 
-            private boolean mayPass(String text) {
-                if (left.addAndGet(-text.length()) >= 0) {
+            private boolean fitsOutputLimit(String text) {
+                if (remainingCharacters.addAndGet(-text.length()) >= 0) {
                     return true;
                 }
                 reachedLimits.add(ResourceLimit.OUTPUT);

@@ -21,7 +21,7 @@ import quorumbook.repl.page.Span;
  * most of these features fail silently in a sandbox: an environment variable is null, or another worker's file does not exist.
  */
 public final class SandboxRestrictions {
-    private static final Map<ResourceLimit, Pattern> IN_JAVA = Map.of(
+    private static final Map<ResourceLimit, Pattern> RESTRICTED_JAVA_USES = Map.of(
             ResourceLimit.FILES,
             Pattern.compile(
                     "\\bFiles\\s*\\.\\s*[a-z]|\\bFile(?:Channel\\s*\\.\\s*open|\\s*\\.\\s*createTempFile)\\b"
@@ -47,24 +47,24 @@ public final class SandboxRestrictions {
 
     private SandboxRestrictions() {}
 
-    public static Set<ResourceLimit> metBy(String submission, Lab lab) {
+    public static Set<ResourceLimit> hitBy(String submission, Lab lab) {
         Map<Boolean, List<String>> lines =
                 submission.lines().collect(Collectors.partitioningBy(line -> Language.of(line) == Language.JAVA));
         String java = new JavaWords(String.join("\n", lines.getOrDefault(true, List.of()))).code();
-        Set<ResourceLimit> met = EnumSet.noneOf(ResourceLimit.class);
-        IN_JAVA.forEach((limit, use) -> {
+        Set<ResourceLimit> hitLimits = EnumSet.noneOf(ResourceLimit.class);
+        RESTRICTED_JAVA_USES.forEach((limit, use) -> {
             if (use.matcher(java).find()) {
-                met.add(limit);
+                hitLimits.add(limit);
             }
         });
-        if (toolReadsOtherFile(submission)) {
-            met.add(ResourceLimit.FILES);
+        if (toolReadsUnwrittenFile(submission)) {
+            hitLimits.add(ResourceLimit.FILES);
         }
         if (lab.cluster() instanceof HandInstalled) {
             // The task of such an exercise is to write files, and its sandboxes share a folder for those files.
-            met.remove(ResourceLimit.FILES);
+            hitLimits.remove(ResourceLimit.FILES);
         }
-        return met;
+        return hitLimits;
     }
 
     /** A warning for the learner, which explains each limit in the same words as a grading result. Empty if there are no limits. */
@@ -81,7 +81,7 @@ public final class SandboxRestrictions {
     }
 
     /** Whether a Kafka tool reads a file that the submission has not written with {@code >}. A sandbox lets it read no other file. */
-    private static boolean toolReadsOtherFile(String submission) {
+    private static boolean toolReadsUnwrittenFile(String submission) {
         Set<String> written = TOOL_WRITES
                 .matcher(submission)
                 .results()

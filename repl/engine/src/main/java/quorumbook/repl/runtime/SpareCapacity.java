@@ -29,7 +29,7 @@ final class SpareCapacity {
     private SpareCapacity() {}
 
     static boolean isEnoughFor(ClusterSpec spec) {
-        OptionalLong available = available();
+        OptionalLong available = availableBytes();
         return available.isPresent()
                 && available.getAsLong() >= RESERVED_BYTES + requiredBytes(spec)
                 && Resources.withoutDisk().allowExtraServers();
@@ -47,7 +47,7 @@ final class SpareCapacity {
      * The available memory in bytes. The free memory that Linux and macOS report excludes caches, so this method reads their value for
      * available memory instead.
      */
-    private static OptionalLong available() {
+    private static OptionalLong availableBytes() {
         try {
             if (Files.isReadable(MEMORY)) {
                 Matcher found = AVAILABLE.matcher(Files.readString(MEMORY));

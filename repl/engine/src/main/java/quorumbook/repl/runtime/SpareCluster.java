@@ -81,7 +81,7 @@ final class SpareCluster implements AutoCloseable {
         ForwardingProgress progress = new ForwardingProgress();
         runInBackground(used.spec(), progress, () -> {
             try {
-                return warmed(used, cluster -> {
+                return warmOrClose(used, cluster -> {
                     if (recovery.recover() instanceof ResetResult.NotReusable refused) {
                         throw new ClusterException(refused.why());
                     }
@@ -98,7 +98,7 @@ final class SpareCluster implements AutoCloseable {
     }
 
     private Cluster startNew(ClusterSpec spec, Warming warming, Progress progress) throws Exception {
-        return warmed(backend.bringUp(spec, run, START_TIMEOUT, progress, launched -> {}), warming);
+        return warmOrClose(backend.bringUp(spec, run, START_TIMEOUT, progress, launched -> {}), warming);
     }
 
     private void runInBackground(ClusterSpec spec, ForwardingProgress progress, Callable<Cluster> provider) {
@@ -108,7 +108,7 @@ final class SpareCluster implements AutoCloseable {
         thread.start();
     }
 
-    private static Cluster warmed(Cluster cluster, Warming warming) throws Exception {
+    private static Cluster warmOrClose(Cluster cluster, Warming warming) throws Exception {
         try {
             warming.warm(cluster);
             return cluster;

@@ -32,7 +32,7 @@ class SessionHostIT {
     void aHostThatIsClosedHearsNoMoreOfTheClusterThatItLeft() throws Exception {
         try (AppContext app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES)) {
             CapturingScreen left = sit(app);
-            Clusters.Live live = app.clusters().live().orElseThrow();
+            Clusters.RunningCluster live = app.clusters().current().orElseThrow();
             CountDownLatch seen = new CountDownLatch(1);
             live.watch().subscribe(now -> {
                 if (now.servers().stream().anyMatch(server -> server.condition() != Condition.RUNNING)) {

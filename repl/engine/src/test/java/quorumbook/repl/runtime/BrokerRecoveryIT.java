@@ -52,7 +52,7 @@ class BrokerRecoveryIT {
 
     @Test
     void aClusterWhoseControllerDiedComesBackAndOneWithOtherSettingsDoesNot() throws Exception {
-        clusters.lookAhead(true);
+        clusters.startSparesEarly(true);
         Attempt first = clusters.begin(lab, 1, Progress.silent());
         // Servers that start beside it could cost its brokers their sessions.
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();

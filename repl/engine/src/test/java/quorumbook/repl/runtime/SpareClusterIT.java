@@ -77,7 +77,7 @@ class SpareClusterIT {
 
     @Test
     void aGraderKeepsItsSpareForTheAttemptThatNeedsIt() throws Exception {
-        clusters.lookAhead(true);
+        clusters.startSparesEarly(true);
         spoil();
         Cluster second = clusters.begin(lab, 2, Progress.silent()).cluster();
         assertThat(Eventually.holds(PATIENCE, clusters::hasSpare)).isTrue();
@@ -92,7 +92,7 @@ class SpareClusterIT {
 
     @Test
     void aGraderStartsNoSpareWhileNobodySpoilsServers() throws Exception {
-        clusters.lookAhead(true);
+        clusters.startSparesEarly(true);
         clusters.begin(lab, 1, Progress.silent());
         clusters.begin(lab, 2, Progress.silent());
 

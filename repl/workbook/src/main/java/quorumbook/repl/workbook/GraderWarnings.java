@@ -25,7 +25,7 @@ public final class GraderWarnings {
                         "Your solution of {0} uses {1} from --class-path, which the grader does not have. Change that before you hand in.",
                         exercise, library.getFileName()))));
         Lab lab = content.lab(exercise).orElseThrow();
-        return page.page(SandboxRestrictions.warning(lab, SandboxRestrictions.metBy(submission, lab)))
+        return page.page(SandboxRestrictions.warning(lab, SandboxRestrictions.hitBy(submission, lab)))
                 .page(newerJava(content, exercise, submission))
                 .build();
     }

@@ -73,7 +73,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
     }
 
     @Override

@@ -79,8 +79,8 @@ public final class BenchmarkSuite {
         for (Lab lab : Catalogue.labs()) {
             // A cluster whose servers are initially stopped has no start-up time to compare with.
             if (lab.cluster().initially() == Initially.RUNNING && clusterSpecs.add(lab.cluster())) {
-                benchmarks.add(new ResetBenchmark(app.chosen().backend(), app.run(), lab));
-                benchmarks.add(new SpareClusterBenchmark(app.chosen().backend(), app.run(), lab));
+                benchmarks.add(new ResetBenchmark(app.chosenRuntime().backend(), app.run(), lab));
+                benchmarks.add(new SpareClusterBenchmark(app.chosenRuntime().backend(), app.run(), lab));
             }
         }
         return new BenchmarkSuite(benchmarks);

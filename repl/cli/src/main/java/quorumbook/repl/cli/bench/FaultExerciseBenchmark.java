@@ -65,7 +65,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
         CapturingScreen screen = new CapturingScreen();
         workbook = Optional.of(Workbook.inMemory(app, content, screen, () -> ++seed));
     }

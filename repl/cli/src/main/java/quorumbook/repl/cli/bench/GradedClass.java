@@ -55,8 +55,8 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes stageT
         Path out = Files.createTempDirectory("quorumbook-bench");
         try (Store store = Store.open(out)) {
             String java = Runtime.version().toString();
-            Engine engine =
-                    new Engine("bench", "", "", "", app.chosen().backend().name(), "none", java);
+            Engine engine = new Engine(
+                    "bench", "", "", "", app.chosenRuntime().backend().name(), "none", java);
             Queue<GradedRun> gradedRuns = new ConcurrentLinkedQueue<>();
             Grading grading = new Grading(
                     new RecordingResultStore(

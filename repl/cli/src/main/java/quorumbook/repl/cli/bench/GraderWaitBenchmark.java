@@ -63,7 +63,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
     }
 
     @Override

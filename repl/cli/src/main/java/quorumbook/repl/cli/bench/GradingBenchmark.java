@@ -72,7 +72,7 @@ final class GradingBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
         progress.phase("a first class");
         measureBaseline(wanted);
         measureQuorumbook(wanted);

@@ -52,7 +52,7 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
     }
 
     @Override

@@ -80,7 +80,7 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
     @Override
     public void prepare(Set<String> wanted, Progress listener) {
         progress = listener;
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
     }
 
     @Override

@@ -79,7 +79,7 @@ final class StartUpBenchmark implements SpeedBenchmark {
         // Create the servers' class data sharing archives now. Otherwise each measured start would be slowed by
         // creating them.
         progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        app.chosen().backend().warm(app.run());
+        app.chosenRuntime().backend().warm(app.run());
         progress.phase("a first start, which makes the workbook's class-data archives");
         measureQuorumbook(wanted);
         if (!Eventually.holds(TRAINING_TIMEOUT, () -> !isTraining())) {

@@ -51,7 +51,7 @@ final class TimedPrompt implements AutoCloseable {
                 "JAVA_HOME", System.getProperty("java.home"),
                 "TERM", "xterm-256color",
                 "QUORUMBOOK_LANG", "en",
-                "QUORUMBOOK_RUNTIME", app.chosen().backend().name(),
+                "QUORUMBOOK_RUNTIME", app.chosenRuntime().backend().name(),
                 "QUORUMBOOK_DATA", data.toString(),
                 "QUORUMBOOK_STATE", app.places().state().toString());
         return new TimedPrompt(

@@ -77,7 +77,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
     }
 
     private void buildArchives(List<Answer> answers) {
-        app.chosen()
+        app.chosenRuntime()
                 .backend()
                 .warm(
                         app.run(),
@@ -106,7 +106,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
     private void grade(List<Answer> answers, Consumer<ProofResult> listener) throws IOException, InterruptedException {
         Map<GradingTask, Answer> tasks =
                 answers.stream().collect(Collectors.toMap(LiveProof::task, Function.identity()));
-        Supplier<String> runtime = app.chosen().backend()::name;
+        Supplier<String> runtime = app.chosenRuntime().backend()::name;
         Jobs parallel = Jobs.requested(jobs, tasks.size());
         Grading grading = new Grading(
                 new Collector(tasks, runtime, listener),

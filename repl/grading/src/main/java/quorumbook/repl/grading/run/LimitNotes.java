@@ -43,7 +43,7 @@ public final class LimitNotes {
      */
     public static String translatable(String stored, String submission, Limits limits) {
         Stream<String> notes = JavaLevelNotes.isJavaLevelNote(stored)
-                ? JavaLevelNotes.possible(submission)
+                ? JavaLevelNotes.allPossibleNotes(submission)
                 : possible(submission, limits);
         return notes.filter(stored::equals).findFirst().orElse(stored);
     }

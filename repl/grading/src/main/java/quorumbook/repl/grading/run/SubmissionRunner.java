@@ -128,7 +128,7 @@ public final class SubmissionRunner implements Runner {
             clusters.close();
         }
         // Start no spare cluster during a retry, because the first try may have failed on a busy machine.
-        clusters.lookAhead(keepsSpare && servers == Servers.REUSED);
+        clusters.startSparesEarly(keepsSpare && servers == Servers.REUSED);
         StageTimer timer = new StageTimer();
         AtomicReference<Runnable> onOutputLimit = new AtomicReference<>(() -> {});
         BoundedScreen screen = new BoundedScreen(
@@ -172,7 +172,7 @@ public final class SubmissionRunner implements Runner {
     }
 
     private Attempt prepare(AttemptSession session, StageTimer timer) throws InterruptedException {
-        Optional<Cluster> before = clusters.live().map(Clusters.Live::cluster);
+        Optional<Cluster> before = clusters.current().map(Clusters.RunningCluster::cluster);
         Attempt attempt = session.attempt();
         Stage waiting = before.equals(Optional.of(attempt.cluster())) ? Stage.RESET : Stage.SERVERS;
         timer.endStage(waiting);

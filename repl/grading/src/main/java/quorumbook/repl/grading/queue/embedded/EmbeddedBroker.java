@@ -60,7 +60,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         EmbeddedBroker broker;
         try {
             BrokerSettings settings = settings(listen, claims);
-            broker = new EmbeddedBroker(app.broker(settings.with(credentials)), settings, credentials, claims);
+            broker = new EmbeddedBroker(app.startBroker(settings.with(credentials)), settings, credentials, claims);
         } catch (RuntimeException e) {
             claims.forEach(PortClaim::close);
             throw e;
