@@ -19,9 +19,9 @@ public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Op
     public static final AutograderConfig EXAMPLES = new AutograderConfig(List.of(), Optional.empty(), Optional.empty());
 
     /** Gradescope allows 40 minutes at most. */
-    private static final int LONGEST_TIMEOUT = 40;
+    private static final int MAX_TIMEOUT_MINUTES = 40;
 
-    private static final int TIMEOUT_STEP = 10;
+    private static final int TIMEOUT_STEP_MINUTES = 10;
 
     /**
      * The timeout to set in Gradescope. It allows each exercise its full time limit plus a minute for its servers, but never exceeds
@@ -29,7 +29,8 @@ public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Op
      */
     public int timeoutMinutes() {
         double needed = exercises.size() * (Limits.defaults().totalTime().toMinutes() + 1.0);
-        return (int) Math.min(LONGEST_TIMEOUT, TIMEOUT_STEP * Math.max(1, Math.ceil(needed / TIMEOUT_STEP)));
+        return (int) Math.min(
+                MAX_TIMEOUT_MINUTES, TIMEOUT_STEP_MINUTES * Math.max(1, Math.ceil(needed / TIMEOUT_STEP_MINUTES)));
     }
 
     /**
@@ -39,12 +40,13 @@ public record AutograderConfig(List<String> exercises, Optional<Path> rubric, Op
     Optional<String> termFile() {
         return assignment.map(each -> {
             ObjectNode root = JsonMapper.shared().createObjectNode();
-            ObjectNode only = root.putArray("assignments").addObject();
-            only.put("name", each.name())
+            ObjectNode assignmentNode = root.putArray("assignments").addObject();
+            assignmentNode
+                    .put("name", each.name())
                     .put("due", DueTime.format(each.due()))
                     .put("late", each.late().text());
-            each.exercises().forEach(only.putArray("exercises")::add);
-            ObjectNode extensions = only.putObject("extensions");
+            each.exercises().forEach(assignmentNode.putArray("exercises")::add);
+            ObjectNode extensions = assignmentNode.putObject("extensions");
             each.extensions()
                     .forEach(extension -> extensions.put(extension.student(), DueTime.format(extension.due())));
             return root.toPrettyString() + "\n";

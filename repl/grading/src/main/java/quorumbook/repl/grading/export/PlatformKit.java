@@ -22,46 +22,46 @@ public enum PlatformKit {
     GRADESCOPE(
             "gradescope",
             List.of(
-                    new Part("setup.sh", "setup.sh"),
-                    new Part("run_autograder.sh", "run_autograder"),
-                    new Part("course.conf.sh", "course.conf.sh"),
-                    new Part("unfinished.json", "unfinished.json"),
-                    new Part("earlier.jq", "earlier.jq"),
-                    Part.downloadScript(""),
-                    new Part("README.md", "README.md"))),
+                    new KitFile("setup.sh", "setup.sh"),
+                    new KitFile("run_autograder.sh", "run_autograder"),
+                    new KitFile("course.conf.sh", "course.conf.sh"),
+                    new KitFile("unfinished.json", "unfinished.json"),
+                    new KitFile("earlier.jq", "earlier.jq"),
+                    KitFile.downloadScript(""),
+                    new KitFile("README.md", "README.md"))),
     GITHUB_CLASSROOM(
             "github-classroom",
             List.of(
-                    new Part("workflow.yml", ".github/workflows/classroom.yml"),
-                    new Part("grade.sh", ".github/quorumbook/grade.sh"),
-                    new Part("course.conf.sh", ".github/quorumbook/course.conf.sh"),
-                    new Part("unfinished.json", ".github/quorumbook/unfinished.json"),
-                    Part.downloadScript(".github/quorumbook/"),
-                    new Part("README.md", ".github/quorumbook/README.md"))),
+                    new KitFile("workflow.yml", ".github/workflows/classroom.yml"),
+                    new KitFile("grade.sh", ".github/quorumbook/grade.sh"),
+                    new KitFile("course.conf.sh", ".github/quorumbook/course.conf.sh"),
+                    new KitFile("unfinished.json", ".github/quorumbook/unfinished.json"),
+                    KitFile.downloadScript(".github/quorumbook/"),
+                    new KitFile("README.md", ".github/quorumbook/README.md"))),
     CLASSROOM50(
             "classroom50",
             List.of(
-                    new Part("autograder.py", "autograder.py"),
-                    new Part("course_conf.py", "course_conf.py"),
-                    new Part("runtime.json", "runtime.json"),
-                    Part.downloadScript(""),
-                    new Part("README.md", "README.md"))),
+                    new KitFile("autograder.py", "autograder.py"),
+                    new KitFile("course_conf.py", "course_conf.py"),
+                    new KitFile("runtime.json", "runtime.json"),
+                    KitFile.downloadScript(""),
+                    new KitFile("README.md", "README.md"))),
     CI(
             "ci",
             List.of(
-                    new Part("workflow.yml", ".github/workflows/quorumbook.yml"),
-                    new Part("quorumbook-ci.sh", "quorumbook-ci.sh"),
-                    Part.downloadScript(""),
-                    new Part("README.md", "quorumbook-ci.md")));
+                    new KitFile("workflow.yml", ".github/workflows/quorumbook.yml"),
+                    new KitFile("quorumbook-ci.sh", "quorumbook-ci.sh"),
+                    KitFile.downloadScript(""),
+                    new KitFile("README.md", "quorumbook-ci.md")));
 
     private final String id;
 
     @SuppressWarnings("ImmutableEnumChecker") // the list comes from List.of, so it is immutable
-    private final List<Part> parts;
+    private final List<KitFile> kitFiles;
 
-    PlatformKit(String id, List<Part> parts) {
+    PlatformKit(String id, List<KitFile> kitFiles) {
         this.id = id;
-        this.parts = parts;
+        this.kitFiles = kitFiles;
     }
 
     /** The kit with that name on the command line. */
@@ -124,22 +124,25 @@ public enum PlatformKit {
         if (this == GRADESCOPE) {
             config.termFile().ifPresent(text -> files.put("term.yaml", text));
         }
-        for (Part part : parts) {
-            files.put(part.target(), config.exercises().isEmpty() ? text(part) : configured(text(part), config));
+        for (KitFile kitFile : kitFiles) {
+            files.put(
+                    kitFile.target(), config.exercises().isEmpty() ? text(kitFile) : configured(text(kitFile), config));
         }
         return files;
     }
 
     private String configured(String text, AutograderConfig config) {
-        String named = text.replaceFirst(
+        String textWithExercises = text.replaceFirst(
                 "(?m)^exercises=\".*\"$", "exercises=\"" + String.join(",", config.exercises()) + "\"");
         long deadline = Duration.ofMinutes(config.timeoutMinutes() - 1L).toSeconds();
-        return this == GRADESCOPE ? named.replaceFirst("(?m)^deadline=\\d+$", "deadline=" + deadline) : named;
+        return this == GRADESCOPE
+                ? textWithExercises.replaceFirst("(?m)^deadline=\\d+$", "deadline=" + deadline)
+                : textWithExercises;
     }
 
     /** The file's text with LF line endings, which shells require, even if the project was checked out with CRLF. */
-    private String text(Part part) throws IOException {
-        String name = part.resource().equals(Part.DOWNLOAD) ? Part.DOWNLOAD : id + "/" + part.resource();
+    private String text(KitFile kitFile) throws IOException {
+        String name = kitFile.resource().equals(KitFile.DOWNLOAD) ? KitFile.DOWNLOAD : id + "/" + kitFile.resource();
         try (InputStream in = PlatformKit.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException("The program is incomplete: it has no " + name + ". Build it again.");
@@ -148,12 +151,12 @@ public enum PlatformKit {
         }
     }
 
-    private record Part(String resource, String target) {
+    private record KitFile(String resource, String target) {
         /** The one file that all kits share. */
         static final String DOWNLOAD = "get-quorumbook.sh";
 
-        static Part downloadScript(String folder) {
-            return new Part(DOWNLOAD, folder + DOWNLOAD);
+        static KitFile downloadScript(String folder) {
+            return new KitFile(DOWNLOAD, folder + DOWNLOAD);
         }
     }
 }
