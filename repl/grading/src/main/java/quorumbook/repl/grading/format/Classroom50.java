@@ -32,13 +32,15 @@ final class Classroom50 implements Format {
         List<Path> files = new ArrayList<>();
         for (Map.Entry<String, List<Scored>> each :
                 ResultOrder.byLearner(results).entrySet()) {
-            Path own = folder.resolve(FileName.of(each.getKey()));
-            List<Scored> open =
+            Path learnerFolder = folder.resolve(FileName.of(each.getKey()));
+            List<Scored> undecidedResults =
                     each.getValue().stream().filter(Scored::needsReview).toList();
             files.add(
-                    open.isEmpty()
-                            ? AtomicFiles.write(own.resolve("result.json"), JsonText.write(result(each.getValue())))
-                            : AtomicFiles.write(own.resolve("open.json"), JsonText.write(reasons(open))));
+                    undecidedResults.isEmpty()
+                            ? AtomicFiles.write(
+                                    learnerFolder.resolve("result.json"), JsonText.write(result(each.getValue())))
+                            : AtomicFiles.write(
+                                    learnerFolder.resolve("open.json"), JsonText.write(reasons(undecidedResults))));
         }
         return files;
     }
@@ -50,7 +52,7 @@ final class Classroom50 implements Format {
                 .put("max-score", hundredths(Score.sum(results).max()));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
-            for (ResultRow row : ResultRow.withPoints(each)) {
+            for (ResultRow row : ResultRow.forSummedFormats(each)) {
                 ObjectNode test = tests.addObject()
                         .put("test-name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME))
                         .put("passed", row.verdict() == Outcome.PASS)
@@ -65,9 +67,10 @@ final class Classroom50 implements Format {
         return root;
     }
 
-    private static ObjectNode reasons(List<Scored> open) {
+    private static ObjectNode reasons(List<Scored> undecidedResults) {
         ObjectNode root = JsonText.object();
-        open.forEach(each -> root.put(each.result().exercise(), CleanText.line(each.whyOpen(), 2 * LONGEST_NAME)));
+        undecidedResults.forEach(
+                each -> root.put(each.result().exercise(), CleanText.line(each.whyOpen(), 2 * LONGEST_NAME)));
         return root;
     }
 

@@ -29,20 +29,20 @@ final class Exercism implements Format {
     @Override
     public List<Path> write(Path folder, List<Scored> results) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (Scored each : ResultOrder.sorted(results)) {
-            Path file = folder.resolve(FileName.of(each.result().learner()))
-                    .resolve(ResultOrder.nameOfExercise(each))
+        for (Scored scored : ResultOrder.sorted(results)) {
+            Path file = folder.resolve(FileName.of(scored.result().learner()))
+                    .resolve(ResultOrder.nameOfExercise(scored))
                     .resolve("results.json");
-            files.add(AtomicFiles.write(file, text(each)));
+            files.add(AtomicFiles.write(file, text(scored)));
         }
         return files;
     }
 
-    private static String text(Scored each) {
+    private static String text(Scored scored) {
         ObjectNode root = JsonText.object().put("version", 3);
-        ResultRow.notes(List.of(each)).ifPresent(notes -> root.put("notes", notes));
-        List<ResultRow> rows = ResultRow.of(each);
-        Outcome verdict = each.result().verdict();
+        ResultRow.notes(List.of(scored)).ifPresent(notes -> root.put("notes", notes));
+        List<ResultRow> rows = ResultRow.of(scored);
+        Outcome verdict = scored.result().verdict();
         if (verdict == Outcome.UNKNOWN || verdict == Outcome.SKIPPED) {
             root.put("status", "error");
             root.put("message", CleanText.block(messages(rows), LONGEST_MESSAGE));
@@ -62,11 +62,11 @@ final class Exercism implements Format {
             }
             if (!outputAdded
                     && row.verdict() == verdict
-                    && !each.result().output().isEmpty()) {
-                test.put("output", output(each.result().output()));
+                    && !scored.result().output().isEmpty()) {
+                test.put("output", output(scored.result().output()));
                 outputAdded = true;
             }
-            test.put("test_code", "// " + each.result().exercise() + " " + row.id());
+            test.put("test_code", "// " + scored.result().exercise() + " " + row.id());
         }
         return JsonText.write(root);
     }

@@ -37,10 +37,10 @@ final class GitHubClassroom implements Format {
         List<Path> files = new ArrayList<>();
         for (Map.Entry<String, List<Scored>> each :
                 ResultOrder.byLearner(results).entrySet()) {
-            Path own = folder.resolve(FileName.of(each.getKey()));
+            Path learnerFolder = folder.resolve(FileName.of(each.getKey()));
             String json = json(each.getValue());
-            files.add(AtomicFiles.write(own.resolve("result.json"), json));
-            files.add(AtomicFiles.write(own.resolve("github-output"), "result=" + encoded(json) + "\n"));
+            files.add(AtomicFiles.write(learnerFolder.resolve("result.json"), json));
+            files.add(AtomicFiles.write(learnerFolder.resolve("github-output"), "result=" + encoded(json) + "\n"));
         }
         return files;
     }
@@ -63,16 +63,16 @@ final class GitHubClassroom implements Format {
         ObjectNode root = JsonText.object().put("version", 1);
         // "error" takes precedence over "fail", so that the reader knows that the failure may not be the learner's
         // fault.
-        boolean open = results.stream().anyMatch(Scored::needsReview);
-        root.put("status", open ? "error" : status(results));
+        boolean needsReview = results.stream().anyMatch(Scored::needsReview);
+        root.put("status", needsReview ? "error" : status(results));
         // If the maximum is zero, the reporter sends no points to Classroom, so the previous score stays in effect.
-        root.put("max_score", open ? BigDecimal.ZERO : Score.sum(results).max());
+        root.put("max_score", needsReview ? BigDecimal.ZERO : Score.sum(results).max());
         ResultRow.notes(results).ifPresent(notes -> root.put("notes", notes));
         ArrayNode tests = root.putArray("tests");
         for (Scored each : results) {
             // Only the whole run is timed, so each test gets that duration. No consumer adds these durations up.
             long duration = each.result().took().toMillis();
-            for (ResultRow row : counted(ResultRow.withPoints(each))) {
+            for (ResultRow row : rowsToReport(ResultRow.forSummedFormats(each))) {
                 ObjectNode test = tests.addObject();
                 test.put("name", CleanText.line(each.result().exercise() + ": " + row.claim(), LONGEST_NAME));
                 test.put("status", status(row.verdict()));
@@ -104,11 +104,11 @@ final class GitHubClassroom implements Format {
     }
 
     /** Leaves out passed checks that are worth no points, because the reporter's page awards points for every passed test. */
-    private static List<ResultRow> counted(List<ResultRow> rows) {
-        List<ResultRow> counted = rows.stream()
+    private static List<ResultRow> rowsToReport(List<ResultRow> rows) {
+        List<ResultRow> reportedRows = rows.stream()
                 .filter(row -> row.verdict() != Outcome.PASS || row.max().signum() > 0)
                 .toList();
-        return counted.isEmpty() ? rows : counted;
+        return reportedRows.isEmpty() ? rows : reportedRows;
     }
 
     private static String status(List<Scored> results) {

@@ -78,21 +78,22 @@ final class GradebookCsv implements Format {
         table.add(titles);
         for (Map.Entry<String, List<Scored>> learner :
                 ResultOrder.byLearner(results).entrySet()) {
-            Map<String, Scored> own = learner.getValue().stream()
+            Map<String, Scored> resultsByExercise = learner.getValue().stream()
                     .collect(Collectors.toMap(each -> each.result().exercise(), each -> each, (one, other) -> other));
             List<String> cells = new ArrayList<>(List.of(learner.getKey()));
-            exercises.forEach(exercise -> cells.add(own.containsKey(exercise) ? points(own.get(exercise)) : ""));
-            Score total = Score.sum(List.copyOf(own.values()));
-            List<String> open = own.values().stream()
+            exercises.forEach(exercise ->
+                    cells.add(resultsByExercise.containsKey(exercise) ? points(resultsByExercise.get(exercise)) : ""));
+            Score total = Score.sum(List.copyOf(resultsByExercise.values()));
+            List<String> undecidedExercises = resultsByExercise.values().stream()
                     .filter(Scored::needsReview)
                     .map(each -> each.result().exercise())
                     .sorted()
                     .toList();
-            cells.add(open.isEmpty() ? plain(total.earned()) : "");
+            cells.add(undecidedExercises.isEmpty() ? plain(total.earned()) : "");
             cells.add(plain(total.max()));
             cells.add(plain(total.open()));
-            cells.add(String.join(" ", open));
-            totals.forEach(each -> cells.addAll(cells(each.of(own.values()))));
+            cells.add(String.join(" ", undecidedExercises));
+            totals.forEach(each -> cells.addAll(cells(each.of(resultsByExercise.values()))));
             table.add(cells);
         }
         return csv(table);
@@ -156,8 +157,9 @@ final class GradebookCsv implements Format {
     /** Quotes and escapes a cell, so that no spreadsheet evaluates it as a formula. */
     private static String cell(String text) {
         String clean = CleanText.line(text, LONGEST_CELL);
-        String inert = FORMULA.matcher(clean).lookingAt() ? "'" + clean : clean;
-        boolean plain = inert.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r' || c == ';');
-        return plain ? inert : '"' + inert.replace("\"", "\"\"") + '"';
+        String withoutFormula = FORMULA.matcher(clean).lookingAt() ? "'" + clean : clean;
+        boolean needsNoQuotes =
+                withoutFormula.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r' || c == ';');
+        return needsNoQuotes ? withoutFormula : '"' + withoutFormula.replace("\"", "\"\"") + '"';
     }
 }

@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class Gradescope implements Format {
     private static final String NOT_COMPLETED =
             "Not everything could be judged; the rows below say why. Submit again, and tell your teacher if this message stays.";
-    private static final String EARLIER = "The score is that of your last submission, as far as it still counts.";
+    private static final String PREVIOUS_SCORE_NOTICE =
+            "The score is that of your last submission, as far as it still counts.";
     private static final int LONGEST_OUTPUT = 8_000;
     private static final int LONGEST_NAME = 400;
 
@@ -52,18 +53,18 @@ final class Gradescope implements Format {
         BigDecimal score = tests.valueStream()
                 .map(test -> test.path("score").decimalValue(BigDecimal.ZERO))
                 .reduce(BigDecimal.ZERO.setScale(2), BigDecimal::add);
-        boolean open = results.stream().anyMatch(Scored::needsReview);
+        boolean needsReview = results.stream().anyMatch(Scored::needsReview);
         ObjectNode root = JsonText.object();
         root.put("score", score);
         root.put("execution_time", seconds(results));
-        root.put("output", output(results, open));
+        root.put("output", output(results, needsReview));
         root.put("output_format", "text").put("test_output_format", "text").put("test_name_format", "text");
         root.put("visibility", "visible").put("stdout_visibility", "hidden");
         root.set("tests", tests);
         root.putObject("extra_data")
                 .put("max", Score.sum(results).max())
                 .put("open", Score.sum(results).open())
-                .put("for_a_person", open);
+                .put("for_a_person", needsReview);
         return root;
     }
 
@@ -71,17 +72,17 @@ final class Gradescope implements Format {
         // Previous scores may fill only the undecided points, so that they cannot restore points that a cap on the
         // score has removed.
         BigDecimal undecidedPoints = each.points().open();
-        int place = 0;
+        int rowNumber = 0;
         for (ResultRow row : rows(each, previous)) {
             String name = testName(each.result().exercise(), row.claim());
-            Optional<BigDecimal> earlier = row.open() && undecidedPoints.signum() > 0
+            Optional<BigDecimal> previousScore = row.open() && undecidedPoints.signum() > 0
                     ? previous.score(each.result().exercise(), row)
                             .map(row.max().min(undecidedPoints.add(row.earned()))::min)
                             .map(score -> score.max(row.earned()))
                     : Optional.empty();
             undecidedPoints =
-                    undecidedPoints.subtract(earlier.orElse(row.earned()).subtract(row.earned()));
-            tests.add(test(name, number + "." + ++place, each, row, earlier));
+                    undecidedPoints.subtract(previousScore.orElse(row.earned()).subtract(row.earned()));
+            tests.add(test(name, number + "." + ++rowNumber, each, row, previousScore));
         }
     }
 
@@ -91,30 +92,31 @@ final class Gradescope implements Format {
 
     /** The result's rows. Checks that lack a verdict through no fault of the learner get their rows from the previous submission. */
     private static List<ResultRow> rows(Scored each, PreviousScores previous) {
-        List<ResultRow> rows = new ArrayList<>(ResultRow.withPoints(each));
-        if (rows.get(rows.size() - 1).isOpenRest()) {
-            rows.addAll(previous.rowsBesides(each.result().exercise(), rows));
+        List<ResultRow> rows = new ArrayList<>(ResultRow.forSummedFormats(each));
+        if (rows.get(rows.size() - 1).isUndecidedRemainder()) {
+            rows.addAll(previous.rowsMissingFrom(each.result().exercise(), rows));
         }
         return rows;
     }
 
     private static ObjectNode test(
-            String name, String number, Scored each, ResultRow row, Optional<BigDecimal> earlier) {
+            String name, String number, Scored each, ResultRow row, Optional<BigDecimal> previousScore) {
         ObjectNode test = JsonText.object();
         String detail = row.detail();
         switch (row.verdict()) {
             case PASS ->
                 test.put("score", row.earned()).put("max_score", row.max()).put("status", "passed");
             case FAIL ->
-                test.put("score", earlier.orElse(row.earned()))
+                test.put("score", previousScore.orElse(row.earned()))
                         .put("max_score", row.max())
                         .put("status", "failed");
             case UNKNOWN, SKIPPED ->
-                earlier.or(() -> Optional.of(row.earned()).filter(partial -> partial.signum() > 0))
+                previousScore
+                        .or(() -> Optional.of(row.earned()).filter(partial -> partial.signum() > 0))
                         .ifPresent(score -> test.put("score", score).put("max_score", row.max()));
         }
-        if (earlier.isPresent()) {
-            detail = detail + "\n" + EARLIER;
+        if (previousScore.isPresent()) {
+            detail = detail + "\n" + PREVIOUS_SCORE_NOTICE;
         }
         test.put("name", name).put("name_format", "text").put("number", number);
         test.put("output", detail.isEmpty() ? OutcomeNames.of(row.verdict()) : detail)
@@ -132,9 +134,9 @@ final class Gradescope implements Format {
                 3);
     }
 
-    private static String output(List<Scored> results, boolean open) {
+    private static String output(List<Scored> results, boolean needsReview) {
         List<String> lines = new ArrayList<>();
-        if (open) {
+        if (needsReview) {
             lines.add(NOT_COMPLETED);
         }
         for (Scored each : results) {

@@ -21,12 +21,12 @@ final class PreviousScores {
     /**
      * The points that a test earned in the previous submission, and its maximum at that time.
      *
-     * @param check the check's id, or {@link ResultRow#REST} if the stored test has no check id. Earlier releases also wrote that value for
+     * @param check the check's id, or {@link ResultRow#REMAINDER_ID} if the stored test has no check id. Earlier releases also wrote that value for
      *     a score that was copied from an older submission.
      */
     private record Score(String exercise, String check, String claim, BigDecimal earned, BigDecimal max) {
         boolean isOf(ResultRow row) {
-            return check.equals(ResultRow.REST)
+            return check.equals(ResultRow.REMAINDER_ID)
                     ? Gradescope.testName(exercise, claim).equals(Gradescope.testName(exercise, row.claim()))
                     : check.equals(row.id());
         }
@@ -56,7 +56,7 @@ final class PreviousScores {
             String[] name = test.path("name").stringValue("").split(": ", 2);
             if (name.length == 2 && test.path("score").isNumber()) {
                 BigDecimal earned = test.path("score").decimalValue().max(BigDecimal.ZERO);
-                String check = test.path("extra_data").path("check").stringValue(ResultRow.REST);
+                String check = test.path("extra_data").path("check").stringValue(ResultRow.REMAINDER_ID);
                 scores.add(new Score(
                         name[0], check, name[1], earned, test.path("max_score").decimalValue(earned)));
             }
@@ -70,7 +70,7 @@ final class PreviousScores {
     }
 
     /** The exercise's tests from the previous submission that are missing from {@code rows}, as rows with an unknown verdict. */
-    List<ResultRow> rowsBesides(String exercise, List<ResultRow> rows) {
+    List<ResultRow> rowsMissingFrom(String exercise, List<ResultRow> rows) {
         return of(exercise)
                 .filter(each -> rows.stream().noneMatch(each::isOf))
                 .map(each -> ResultRow.notJudged(each.check(), each.claim(), each.max()))

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.rubric.Scored;
  * One row of a result, shared by all formats, with its texts already sanitised. A row is either one check, or the remainder row that stands
  * for all checks without a verdict. There is always at least one row, and the rows' points add up to the exercise's.
  *
- * @param id the check's id, which is unique within an exercise and the same in every run; {@link #REST} for the remainder row
+ * @param id the check's id, which is unique within an exercise and the same in every run; {@link #REMAINDER_ID} for the remainder row
  * @param claim what the check asserts, as a sentence
  * @param message the reason on one line; empty for a pass
  * @param detail the reason with all details, on several lines
@@ -32,7 +32,7 @@ record ResultRow(
         BigDecimal earned,
         BigDecimal max,
         boolean open) {
-    static final String REST = "the-whole-was-judged";
+    static final String REMAINDER_ID = "the-whole-was-judged";
 
     private static final String SAFETY = "safety:   if this is broken, the exercise is capped";
     private static final int LONGEST_LINE = 400;
@@ -46,15 +46,15 @@ record ResultRow(
             rows.add(of(result, result.checks().get(i), points.checks().get(i)));
         }
         if (rows.isEmpty() || result.trouble().isPresent() || rows.size() < result.declared()) {
-            rows.add(rest(result, points));
+            rows.add(remainderRow(result, points));
         }
         return rows;
     }
 
     /** The rows for formats that sum them. Missing work is a failed row worth the maximum, and a teacher's override is an extra row. */
-    static List<ResultRow> withPoints(Scored scored) {
+    static List<ResultRow> forSummedFormats(Scored scored) {
         boolean isMissing = scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN);
-        List<ResultRow> rows = new ArrayList<>(isMissing ? List.of(missing(scored.points())) : of(scored));
+        List<ResultRow> rows = new ArrayList<>(isMissing ? List.of(missingWorkRow(scored.points())) : of(scored));
         if (scored.is(Adjustment.Flag.OVERRIDDEN)) {
             Points points = scored.points();
             String text = CleanText.line(scored.adjustment().text(), LONGEST_TEXT);
@@ -83,8 +83,8 @@ record ResultRow(
     }
 
     /** Whether this is the remainder row, and the missing verdicts are not the learner's fault. */
-    boolean isOpenRest() {
-        return open && id.equals(REST);
+    boolean isUndecidedRemainder() {
+        return open && id.equals(REMAINDER_ID);
     }
 
     private static ResultRow of(AttemptResult result, CheckResult check, CheckPoints points) {
@@ -99,10 +99,10 @@ record ResultRow(
                 points.open());
     }
 
-    private static ResultRow missing(Points points) {
+    private static ResultRow missingWorkRow(Points points) {
         String why = AttemptResult.NOTHING_HANDED_IN;
         return new ResultRow(
-                REST,
+                REMAINDER_ID,
                 "an answer was handed in",
                 Outcome.FAIL,
                 why,
@@ -112,26 +112,26 @@ record ResultRow(
                 false);
     }
 
-    private static ResultRow rest(AttemptResult result, Points points) {
-        boolean charged = result.trouble().isPresent() && result.blame() == Blame.LEARNER;
+    private static ResultRow remainderRow(AttemptResult result, Points points) {
+        boolean isLearnersFault = result.trouble().isPresent() && result.blame() == Blame.LEARNER;
         String why = result.trouble()
                 .orElseGet(() -> result.checks().size() + " of " + result.declared() + " checks said something");
         List<String> lines = new ArrayList<>(List.of(why));
         lines.addAll(result.limits());
         if (result.trouble().isPresent() && result.blame() == Blame.NOBODY) {
             lines.add("These points stay open until a person has looked, or another version is handed in.");
-        } else if (!charged) {
+        } else if (!isLearnersFault) {
             lines.add("This is not the learner's doing; a person should look.");
         }
         return new ResultRow(
-                REST,
+                REMAINDER_ID,
                 "the whole exercise was judged",
-                charged ? Outcome.SKIPPED : Outcome.UNKNOWN,
+                isLearnersFault ? Outcome.SKIPPED : Outcome.UNKNOWN,
                 CleanText.line(why, LONGEST_LINE),
                 CleanText.block(String.join("\n", lines), LONGEST_TEXT),
                 BigDecimal.ZERO.setScale(2),
                 points.rest(),
-                !charged);
+                !isLearnersFault);
     }
 
     private static String message(AttemptResult result, CheckResult check) {

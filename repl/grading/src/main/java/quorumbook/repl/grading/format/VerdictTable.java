@@ -36,20 +36,21 @@ public final class VerdictTable {
 
     private static String row(AttemptResult result) {
         String checks = result.checks().stream()
-                .map(check -> check.id() + "=" + word(check.verdict()))
+                .map(check -> check.id() + "=" + outcomeName(check.verdict()))
                 .collect(Collectors.joining(" "));
-        return cell(result.learner()) + "," + cell(result.exercise()) + "," + word(result.verdict()) + ","
+        return cell(result.learner()) + "," + cell(result.exercise()) + "," + outcomeName(result.verdict()) + ","
                 + cell(checks) + "\n";
     }
 
-    private static String word(Outcome outcome) {
+    private static String outcomeName(Outcome outcome) {
         return outcome.name().toLowerCase(Locale.ROOT);
     }
 
     /** Quotes the cell if necessary, and puts an apostrophe before text that a spreadsheet would evaluate as a formula. */
     private static String cell(String text) {
-        String plain = !text.isEmpty() && "=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
-        boolean simple = plain.chars().noneMatch(character -> character == ',' || character == '"' || character < ' ');
-        return simple ? plain : '"' + plain.replace("\"", "\"\"") + '"';
+        String withoutFormula = !text.isEmpty() && "=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
+        boolean needsNoQuotes =
+                withoutFormula.chars().noneMatch(character -> character == ',' || character == '"' || character < ' ');
+        return needsNoQuotes ? withoutFormula : '"' + withoutFormula.replace("\"", "\"\"") + '"';
     }
 }
