@@ -88,7 +88,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     boolean canWrite(String name) {
         if (scores.changes().hasPendingLosses()) {
             return request.formats().names().contains(name)
-                    && gradebook(name).filter(GradebookFormat::isForASite).isEmpty();
+                    && gradebook(name).filter(GradebookFormat::isForCourseSite).isEmpty();
         }
         boolean hasWorksheets = name.equals(MOODLE)
                 && !new SiteFiles(scores).assignmentsWithWorksheet().isEmpty();
@@ -104,7 +104,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
         }
         Path folder = out.resolve(name);
         Optional<GradebookFormat> gradebook = gradebook(name);
-        if (gradebook.filter(GradebookFormat::isForASite).isPresent()) {
+        if (gradebook.filter(GradebookFormat::isForCourseSite).isPresent()) {
             return writeForSite(gradebook.get(), folder);
         }
         List<Path> files = gradebook.isPresent()

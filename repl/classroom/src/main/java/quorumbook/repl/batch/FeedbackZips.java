@@ -93,11 +93,12 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
     private Optional<MoodleFeedback.Page> page(
             String moodleId, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
         List<Entry> graded = members.stream()
-                .filter(entry -> entry.of(exercises)
-                        .anyMatch(each -> !entry.absent().contains(each.result().exercise())))
+                .filter(entry -> entry.resultsFor(exercises)
+                        .anyMatch(each ->
+                                !entry.absentExercises().contains(each.result().exercise())))
                 .toList();
         boolean membersDiffer = graded.stream()
-                        .map(each -> summary(each.of(exercises)))
+                        .map(each -> summary(each.resultsFor(exercises)))
                         .distinct()
                         .count()
                 > 1;
@@ -108,7 +109,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
             return Optional.empty();
         }
         Entry first = graded.get(0);
-        List<Scored> results = first.of(exercises)
+        List<Scored> results = first.resultsFor(exercises)
                 .map(each -> membersDiffer ? scores.request().rubric().scored(each.result()) : each)
                 .toList();
         String name = graded.stream().map(Entry::name).collect(Collectors.joining(", "));

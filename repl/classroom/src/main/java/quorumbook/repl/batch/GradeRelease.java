@@ -82,7 +82,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     /** Warns of work that passed at the prompt but failed in grading. The release continues, because a learner can forge a pass. */
     private Optional<String> lostPassWarning(Assignment assignment) {
         List<String> lost = scores.grades().entries().stream()
-                .flatMap(entry -> entry.of(assignment.exercises()))
+                .flatMap(entry -> entry.resultsFor(assignment.exercises()))
                 .filter(scored -> scores.marks()
                         .getOrDefault(scored.result().attempt(), Set.of())
                         .contains(SubmissionMark.LOST_PASS))
@@ -162,7 +162,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
     }
 
     private Feedback.GradedAssignment gradedAssignment(Assignment assignment, Entry entry, boolean isReleased) {
-        List<Scored> learnerResults = entry.of(assignment.exercises()).toList();
+        List<Scored> learnerResults = entry.resultsFor(assignment.exercises()).toList();
         return new Feedback.GradedAssignment(
                 assignment.name(),
                 assignment.due().toInstant(),

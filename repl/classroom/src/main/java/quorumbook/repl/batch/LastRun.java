@@ -69,7 +69,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         List<Row> rows = new ArrayList<>();
         for (Entry entry : scores.grades().entries()) {
             Map<String, Cell> cells = new TreeMap<>();
-            entry.of(scores.exercises().assigned())
+            entry.resultsFor(scores.exercises().assigned())
                     .forEach(each -> cells.put(each.result().exercise(), cell(entry, each, gradeClass)));
             rows.add(new Row(
                     entry.key(),

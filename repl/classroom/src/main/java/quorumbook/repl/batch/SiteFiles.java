@@ -31,7 +31,7 @@ record SiteFiles(ClassScores scores) {
     static final String WORKSHEET_ENDING = "-worksheet.csv";
 
     /** One written file, with the exercises whose points it contains. */
-    record SiteFile(Kind kind, List<String> exercises, GradebookFormat.Written written) {
+    record SiteFile(Kind kind, List<String> exercises, GradebookFormat.WrittenFile written) {
         /** In order of preference: the first kind is the best to import. */
         enum Kind {
             WORKSHEET,

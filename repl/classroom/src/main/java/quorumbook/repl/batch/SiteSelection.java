@@ -32,7 +32,7 @@ record SiteSelection(GradeRequest request, List<String> downloadedExercises, Dea
         return request.term().assignments().stream()
                 .filter(each -> !request.isDue(each, deadlines.due(entry.key(), each)))
                 .map(Assignment::exercises)
-                .filter(ids -> entry.of(ids)
+                .filter(ids -> entry.resultsFor(ids)
                         .anyMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN)))
                 .flatMap(List::stream)
                 .toList();

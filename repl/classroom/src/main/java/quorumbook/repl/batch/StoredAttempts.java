@@ -86,7 +86,7 @@ public record StoredAttempts(Store store, CourseContent content, Map<String, Str
     /** The text that counts for each learner who has handed in that exercise. */
     Map<AttemptResult, String> submissions(ClassGrades grades, LessonId exercise) throws IOException {
         List<AttemptResult> judged = grades.entries().stream()
-                .flatMap(entry -> entry.of(List.of(exercise.toString())))
+                .flatMap(entry -> entry.resultsFor(List.of(exercise.toString())))
                 .map(Scored::result)
                 .filter(result -> !result.submitted().isEmpty())
                 .toList();

@@ -70,7 +70,7 @@ abstract class WeeklyClass {
     /** Such as {@code Ana 10}, for each row that has the exercise. */
     List<String> points(String exercise) {
         return last.scores().grades().entries().stream()
-                .flatMap(row -> row.of(List.of("zookeeper/" + exercise))
+                .flatMap(row -> row.resultsFor(List.of("zookeeper/" + exercise))
                         .map(each -> row.name() + " " + Score.of(each).shortText()))
                 .toList();
     }

@@ -173,7 +173,7 @@ final class GradeSummary {
 
     private static List<Span> row(ClassGrades grades, Total total) {
         List<List<Scored>> rows = grades.entries().stream()
-                .map(entry -> entry.of(total.exercises()).toList())
+                .map(entry -> entry.resultsFor(total.exercises()).toList())
                 .filter(learnerResults -> !learnerResults.isEmpty())
                 .toList();
         List<BigDecimal> decidedPoints = rows.stream()

@@ -13,25 +13,26 @@ public final class AssignedExercises {
     private AssignedExercises() {}
 
     /**
-     * The exercises of these results that are in {@code named} or that any learner has handed in. If no exercise qualifies, returns the
+     * The exercises of these results that are in {@code namedExercises} or that any learner has handed in. If no exercise qualifies, returns the
      * exercises of all results.
      *
-     * @param named the exercises on the command line or in the rubric
+     * @param namedExercises the exercises on the command line or in the rubric
      */
-    public static Set<String> among(List<AttemptResult> results, Collection<String> named) {
+    public static Set<String> among(List<AttemptResult> results, Collection<String> namedExercises) {
         // An unreadable archive gives all of a learner's exercises the same error, so a repeated error does not count
         // as a hand-in.
-        Map<List<String>, Long> sameTrouble =
-                results.stream().collect(Collectors.groupingBy(AssignedExercises::trouble, Collectors.counting()));
+        Map<List<String>, Long> countByLearnerAndError = results.stream()
+                .collect(Collectors.groupingBy(AssignedExercises::learnerAndError, Collectors.counting()));
         Set<String> assigned = exercises(results.stream()
-                .filter(result -> named.contains(result.exercise())
+                .filter(result -> namedExercises.contains(result.exercise())
                         || !result.submitted().isEmpty()
-                        || !result.nothingHandedIn() && sameTrouble.getOrDefault(trouble(result), 0L) == 1)
+                        || !result.nothingHandedIn()
+                                && countByLearnerAndError.getOrDefault(learnerAndError(result), 0L) == 1)
                 .toList());
         return assigned.isEmpty() ? exercises(results) : assigned;
     }
 
-    private static List<String> trouble(AttemptResult result) {
+    private static List<String> learnerAndError(AttemptResult result) {
         return List.of(result.learner(), result.trouble().orElse(result.exercise()));
     }
 

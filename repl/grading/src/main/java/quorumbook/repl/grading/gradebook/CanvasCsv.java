@@ -32,39 +32,44 @@ final class CanvasCsv implements GradebookFormat {
      * A points column of the file. Canvas uses the file's "Points Possible" only for an assignment that the import creates.
      *
      * @param ourMaximum the maximum points in Quorumbook, which are scaled to {@code maximum}
-     * @param existing the heading, with the id, of the matching assignment in the gradebook that was exported from Canvas
+     * @param existingHeading the heading, with the id, of the matching assignment in the gradebook that was exported from Canvas
      */
-    private record Target(Total total, BigDecimal ourMaximum, Optional<String> existing, BigDecimal maximum) {
-        static Target of(Total total, ClassGrades grades) {
+    private record PointsColumn(
+            Total total, BigDecimal ourMaximum, Optional<String> existingHeading, BigDecimal maximum) {
+        static PointsColumn of(Total total, ClassGrades grades) {
             BigDecimal ourMaximum = grades.max(total.exercises());
-            List<String> found = Stream.of(total.name(), total.name().replaceFirst(".*/", ""))
+            List<String> matchingHeadings = Stream.of(total.name(), total.name().replaceFirst(".*/", ""))
                     .flatMap(title -> grades.roster().map(each -> each.canvasAssignments(title)).stream())
                     .filter(headings -> !headings.isEmpty())
                     .findFirst()
                     .orElse(List.of());
             // An assignment of 0 points is for extra credit, so the points cannot be scaled to its maximum.
             Optional<BigDecimal> canvasMaximum = grades.roster()
-                    .filter(any -> found.size() == 1)
-                    .map(each -> each.pointsPossible().get(found.get(0)))
+                    .filter(any -> matchingHeadings.size() == 1)
+                    .map(each -> each.pointsPossible().get(matchingHeadings.get(0)))
                     .filter(points -> points.signum() > 0);
-            return new Target(
-                    total, ourMaximum, canvasMaximum.map(any -> found.get(0)), canvasMaximum.orElse(ourMaximum));
+            return new PointsColumn(
+                    total,
+                    ourMaximum,
+                    canvasMaximum.map(any -> matchingHeadings.get(0)),
+                    canvasMaximum.orElse(ourMaximum));
         }
 
         String heading() {
-            return existing.orElse(total.name());
+            return existingHeading.orElse(total.name());
         }
 
         Optional<BigDecimal> points(Entry entry) {
-            return entry.pointsForASite(total.exercises()).map(points -> Score.scaled(points, ourMaximum, maximum));
+            return entry.pointsForCourseSite(total.exercises())
+                    .map(points -> Score.scaled(points, ourMaximum, maximum));
         }
 
         /** The student's cell in Canvas's export. */
-        String onSite(Entry entry, ClassGrades grades) {
+        String valueInCanvas(Entry entry, ClassGrades grades) {
             return grades.roster()
                     .flatMap(roster ->
                             entry.student().map(student -> roster.grades().get(student.line())))
-                    .flatMap(cells -> existing.map(cells::get))
+                    .flatMap(cells -> existingHeading.map(cells::get))
                     .orElse("");
         }
 
@@ -73,8 +78,10 @@ final class CanvasCsv implements GradebookFormat {
          * that value, and a number would cancel "excused".
          */
         String cell(Entry entry, ClassGrades grades) {
-            String onSite = onSite(entry, grades);
-            return points(entry).isEmpty() || onSite.equalsIgnoreCase(EXCUSED) ? onSite : SiteCsv.number(points(entry));
+            String valueInCanvas = valueInCanvas(entry, grades);
+            return points(entry).isEmpty() || valueInCanvas.equalsIgnoreCase(EXCUSED)
+                    ? valueInCanvas
+                    : SiteCsv.number(points(entry));
         }
     }
 
@@ -97,16 +104,16 @@ final class CanvasCsv implements GradebookFormat {
     }
 
     @Override
-    public Written write(Path folder, String file, ClassGrades grades, Exercises exercises) throws IOException {
-        List<Target> columns = exercises.siteColumns().stream()
-                .map(each -> Target.of(each, grades))
+    public WrittenFile write(Path folder, String file, ClassGrades grades, Exercises exercises) throws IOException {
+        List<PointsColumn> columns = exercises.siteColumns().stream()
+                .map(each -> PointsColumn.of(each, grades))
                 .toList();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(SiteCsv.row(STUDENT, columns, Target::heading));
+        rows.add(SiteCsv.row(STUDENT, columns, PointsColumn::heading));
         rows.add(SiteCsv.row(
                 List.of(POINTS, "", "", "", ""), columns, each -> each.maximum().toPlainString()));
-        List<Entry> written = new ArrayList<>();
-        List<String> leftOut = new ArrayList<>();
+        List<Entry> writtenEntries = new ArrayList<>();
+        List<String> omittedNames = new ArrayList<>();
         for (Entry entry : grades.entries()) {
             // Canvas does not change the grades of a student who has no row.
             if (columns.stream().allMatch(each -> each.points(entry).isEmpty())) {
@@ -117,10 +124,10 @@ final class CanvasCsv implements GradebookFormat {
             // A learner who is not matched to the roster could be a student who already has a row, and Canvas would
             // overwrite the earlier row.
             if (grades.isUnmatched(entry) || (entry.canvasId() + number + login).isEmpty()) {
-                leftOut.add(entry.name());
+                omittedNames.add(entry.name());
                 continue;
             }
-            written.add(entry);
+            writtenEntries.add(entry);
             // Canvas treats any row with "Points Possible" in its first cell as the row of maximum points, even if it
             // is a student's name.
             String name = SiteCsv.name(entry).replace(POINTS, "points possible");
@@ -131,54 +138,58 @@ final class CanvasCsv implements GradebookFormat {
                     columns,
                     each -> each.cell(entry, grades)));
         }
-        List<String> notes = new ArrayList<>(maximums(columns));
-        SiteCsv.latePenalties(written, exercises.current()).ifPresent(notes::add);
-        SiteCsv.withoutUpload(grades.entries(), exercises.current()).ifPresent(notes::add);
-        return new Written(
-                SiteCsv.write(folder.resolve(file + ".csv"), rows), notes, warnings(written, leftOut, columns, grades));
+        List<String> notes = new ArrayList<>(notesOnMaximums(columns));
+        SiteCsv.noteOnLatePenalties(writtenEntries, exercises.current()).ifPresent(notes::add);
+        SiteCsv.noteOnMissingUploads(grades.entries(), exercises.current()).ifPresent(notes::add);
+        return new WrittenFile(
+                SiteCsv.write(folder.resolve(file + ".csv"), rows),
+                notes,
+                warnings(writtenEntries, omittedNames, columns, grades));
     }
 
     private static List<String> warnings(
-            List<Entry> written, List<String> leftOut, List<Target> columns, ClassGrades grades) {
-        Set<String> erased = new LinkedHashSet<>();
-        List<String> kept = new ArrayList<>();
-        List<String> replaced = new ArrayList<>();
-        for (Entry entry : written) {
-            for (Target column : columns) {
+            List<Entry> writtenEntries, List<String> omittedNames, List<PointsColumn> columns, ClassGrades grades) {
+        Set<String> namesWithEmptyCell = new LinkedHashSet<>();
+        List<String> repeatedGrades = new ArrayList<>();
+        List<String> replacedGrades = new ArrayList<>();
+        for (Entry entry : writtenEntries) {
+            for (PointsColumn column : columns) {
                 String cell = column.cell(entry, grades);
                 Optional<BigDecimal> points = column.points(entry);
                 if (cell.isEmpty()) {
-                    erased.add(entry.name());
+                    namesWithEmptyCell.add(entry.name());
                 } else if (points.isEmpty() || cell.equalsIgnoreCase(EXCUSED)) {
-                    kept.add(Texts.of("{0} ({1})", entry.name(), cell));
+                    repeatedGrades.add(Texts.of("{0} ({1})", entry.name(), cell));
                 } else {
-                    SiteCsv.replacement(entry.name(), Roster.number(column.onSite(entry, grades)), points.get())
-                            .ifPresent(replaced::add);
+                    SiteCsv.describeReplacedGrade(
+                                    entry.name(), Roster.number(column.valueInCanvas(entry, grades)), points.get())
+                            .ifPresent(replacedGrades::add);
                 }
             }
         }
-        List<String> warnings = new ArrayList<>(SiteCsv.warnings(leftOut, List.copyOf(erased)));
-        SiteCsv.replacements(replaced).ifPresent(warnings::add);
+        List<String> warnings = new ArrayList<>(SiteCsv.warnings(omittedNames, List.copyOf(namesWithEmptyCell)));
+        SiteCsv.warningOnReplacedGrades(replacedGrades).ifPresent(warnings::add);
         SiteCsv.messageWithNames(
                         "It repeats what the roster has for {0}. If that has changed in Canvas, give a new export as --roster.",
-                        kept)
+                        repeatedGrades)
                 .ifPresent(warnings::add);
         return warnings;
     }
 
-    private static List<String> maximums(List<Target> columns) {
+    private static List<String> notesOnMaximums(List<PointsColumn> columns) {
         List<String> notes = new ArrayList<>();
         columns.stream()
                 .filter(each -> each.ourMaximum().compareTo(each.maximum()) != 0)
                 .forEach(each -> notes.add(Message.of(
                         "The points are scaled from {0} to the {1} of '{2}' in Canvas.",
                         Score.plain(each.ourMaximum()), Score.plain(each.maximum()), each.heading())));
-        List<String> unknown = columns.stream()
-                .filter(each -> each.existing().isEmpty())
+        List<String> columnsNotInCanvas = columns.stream()
+                .filter(each -> each.existingHeading().isEmpty())
                 .map(each -> each.heading() + " " + Score.plain(each.ourMaximum()))
                 .toList();
-        if (!unknown.isEmpty()) {
-            notes.add(Message.of("An assignment that exists in Canvas must have our maximum: {0}.", unknown));
+        if (!columnsNotInCanvas.isEmpty()) {
+            notes.add(
+                    Message.of("An assignment that exists in Canvas must have our maximum: {0}.", columnsNotInCanvas));
         }
         return notes;
     }

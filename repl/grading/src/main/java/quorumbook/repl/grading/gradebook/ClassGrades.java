@@ -40,7 +40,7 @@ public record ClassGrades(List<Entry> entries, Optional<Roster> roster) {
     public BigDecimal max(List<String> exercises) {
         List<Scored> oneOfEach = exercises.stream()
                 .flatMap(exercise -> entries.stream()
-                        .flatMap(entry -> entry.of(List.of(exercise)))
+                        .flatMap(entry -> entry.resultsFor(List.of(exercise)))
                         .limit(1))
                 .toList();
         return Score.sum(oneOfEach).max();

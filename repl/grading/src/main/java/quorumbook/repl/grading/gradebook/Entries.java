@@ -50,22 +50,23 @@ public final class Entries {
     public Entry of(Person person, Overrides overrides) {
         Map<String, MarkedWork> works = new HashMap<>();
         Map<String, Scored> results = new HashMap<>();
-        Set<String> absent = new HashSet<>();
+        Set<String> exercisesWithoutResult = new HashSet<>();
         latestOfExercise.forEach((exercise, template) -> {
-            List<AttemptResult> own = results(person.keys().stream(), exercise);
-            if (!own.isEmpty() || isExpected(person, exercise) || overrides.has(person, exercise)) {
-                Scored best = handedIn(person, exercise).orElseGet(() -> missing(person, own, template));
+            List<AttemptResult> personResults = results(person.keys().stream(), exercise);
+            if (!personResults.isEmpty() || isExpected(person, exercise) || overrides.has(person, exercise)) {
+                Scored best = scoreHandedInWork(person, exercise)
+                        .orElseGet(() -> scoreMissingWork(person, personResults, template));
                 MarkedWork work = overrides.work(
-                        new Scored(best.result().of(person.key()), best.points(), best.adjustment()), own);
+                        new Scored(best.result().of(person.key()), best.points(), best.adjustment()), personResults);
                 Scored scored = overrides.apply(work);
                 works.put(exercise, work);
                 results.put(exercise, scored);
-                if (own.isEmpty() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
-                    absent.add(exercise);
+                if (personResults.isEmpty() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
+                    exercisesWithoutResult.add(exercise);
                 }
             }
         });
-        return new Entry(person, results, works, absent);
+        return new Entry(person, results, works, exercisesWithoutResult);
     }
 
     private boolean isExpected(Person person, String exercise) {
@@ -76,17 +77,18 @@ public final class Entries {
                 .orElseGet(() -> scoring.term().with(exercise).isPresent());
     }
 
-    private Scored missing(Person person, List<AttemptResult> own, AttemptResult template) {
+    private Scored scoreMissingWork(Person person, List<AttemptResult> personResults, AttemptResult template) {
         return scoring.rubric()
                 .scored(person.student()
-                        .flatMap(student -> perhapsUnmatched(
+                        .flatMap(student -> undecidedIfUnmatchedWorkExists(
                                 person.key(),
                                 student,
                                 template,
                                 people.matching().orElseThrow()))
-                        .orElseGet(() -> own.isEmpty()
-                                ? derived(person.key(), template, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
-                                : own.get(0)));
+                        .orElseGet(() -> personResults.isEmpty()
+                                ? resultWithoutRun(
+                                        person.key(), template, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
+                                : personResults.get(0)));
     }
 
     private List<AttemptResult> results(Stream<String> keys, String exercise) {
@@ -95,11 +97,11 @@ public final class Entries {
                 .toList();
     }
 
-    private Optional<Scored> handedIn(Person person, String exercise) {
+    private Optional<Scored> scoreHandedInWork(Person person, String exercise) {
         List<Scored> bySource = person.sources().stream()
                 .map(keys -> results(keys.stream(), exercise))
                 .filter(latest -> !latest.isEmpty())
-                .map(scoring.best())
+                .map(scoring.bestVersion())
                 .filter(each -> !each.result().nothingHandedIn())
                 .toList();
         List<AttemptResult> handedIn = bySource.stream().map(Scored::result).toList();
@@ -108,35 +110,36 @@ public final class Entries {
         }
         String why = "different answers were handed in as " + learners(handedIn, " and ")
                 + "; give a mark, or withdraw the import that does not count";
-        return Optional.of(scoring.rubric().scored(derived(person.key(), handedIn.get(0), why, Blame.NOBODY)));
+        return Optional.of(scoring.rubric().scored(resultWithoutRun(person.key(), handedIn.get(0), why, Blame.NOBODY)));
     }
 
     /** A result with undecided points instead of a 0, if a submission that is not matched to the roster may be this student's. */
-    private Optional<AttemptResult> perhapsUnmatched(
+    private Optional<AttemptResult> undecidedIfUnmatchedWorkExists(
             String key, Student student, AttemptResult template, Matching matching) {
-        Stream<String> possible = matching.unmatched().entrySet().stream()
+        Stream<String> candidateKeys = matching.unmatched().entrySet().stream()
                 .filter(each -> each.getValue().isEmpty() || each.getValue().contains(student))
                 .flatMap(each -> people.owner(each.getKey()).stream())
                 .flatMap(person -> person.keys().stream());
-        List<AttemptResult> unmatched = results(possible, template.exercise()).stream()
+        List<AttemptResult> unmatched = results(candidateKeys, template.exercise()).stream()
                 .filter(result -> !result.nothingHandedIn())
                 .toList();
         if (unmatched.isEmpty()) {
             return Optional.empty();
         }
-        String which =
+        String candidatesText =
                 unmatched.size() > 3 ? "one of " + unmatched.size() + " submissions" : learners(unmatched, " or ");
-        String why = "no answer was found, but " + which + " is not matched to the roster and may be theirs";
-        return Optional.of(derived(key, template, why, Blame.NOBODY));
+        String why = "no answer was found, but " + candidatesText + " is not matched to the roster and may be theirs";
+        return Optional.of(resultWithoutRun(key, template, why, Blame.NOBODY));
     }
 
     /** Creates a result without a run, such as for missing work. It is never stored, so it disappears once its reason is gone. */
-    private static AttemptResult derived(String learner, AttemptResult template, String why, Blame blame) {
+    private static AttemptResult resultWithoutRun(String learner, AttemptResult template, String why, Blame blame) {
         UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
         return template.withoutRun(learner, attempt.toString(), 0, why, blame);
     }
 
-    private static String learners(List<AttemptResult> results, String between) {
-        return String.join(between, results.stream().map(AttemptResult::learner).toList());
+    private static String learners(List<AttemptResult> results, String separator) {
+        return String.join(
+                separator, results.stream().map(AttemptResult::learner).toList());
     }
 }

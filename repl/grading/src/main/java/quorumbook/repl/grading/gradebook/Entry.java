@@ -21,27 +21,28 @@ import quorumbook.repl.grading.term.MarkedWork;
  *
  * @param results by exercise
  * @param work by exercise, the learner's work and the teacher's mark, from which each result was computed
- * @param absent the exercises for which no import has this person, and the teacher has set no points
+ * @param absentExercises the exercises for which no import has this person, and the teacher has set no points
  */
-public record Entry(Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absent) {
+public record Entry(
+        Person person, Map<String, Scored> results, Map<String, MarkedWork> work, Set<String> absentExercises) {
     public Entry {
         results = Map.copyOf(results);
-        absent = Set.copyOf(absent);
+        absentExercises = Set.copyOf(absentExercises);
     }
 
     public Entry map(UnaryOperator<Scored> change) {
         Map<String, Scored> changed = new HashMap<>(results);
         changed.replaceAll((exercise, scored) -> change.apply(scored));
-        return new Entry(person, changed, work, absent);
+        return new Entry(person, changed, work, absentExercises);
     }
 
     /** A copy in which these exercises also count as absent, so that their cells are empty in a file for Canvas or Moodle. */
-    public Entry withAbsent(List<String> more) {
+    public Entry withAbsent(List<String> moreExercises) {
         return new Entry(
                 person,
                 results,
                 work,
-                Stream.concat(absent.stream(), more.stream()).collect(Collectors.toSet()));
+                Stream.concat(absentExercises.stream(), moreExercises.stream()).collect(Collectors.toSet()));
     }
 
     public String key() {
@@ -58,24 +59,26 @@ public record Entry(Person person, Map<String, Scored> results, Map<String, Mark
 
     /** The sum over these exercises; empty if some of the points are undecided, or if none of the exercises has a result. */
     Optional<BigDecimal> points(List<String> exercises) {
-        List<Scored> own = of(exercises).toList();
-        Score total = Score.sum(own);
-        return own.isEmpty() || total.needsReview() ? Optional.empty() : Optional.of(total.earned());
+        List<Scored> selectedResults = resultsFor(exercises).toList();
+        Score total = Score.sum(selectedResults);
+        return selectedResults.isEmpty() || total.needsReview() ? Optional.empty() : Optional.of(total.earned());
     }
 
     /**
      * The points to import into Canvas or Moodle. Like {@link #points}, but also empty without a submission, because the download of
      * submissions may be partial and the import cannot be undone. Also empty if a teacher's mark exceeds a maximum that was lowered later.
      */
-    Optional<BigDecimal> pointsForASite(List<String> exercises) {
-        return absent.containsAll(exercises) || exceedsMaximum(exercises) ? Optional.empty() : points(exercises);
+    Optional<BigDecimal> pointsForCourseSite(List<String> exercises) {
+        return absentExercises.containsAll(exercises) || exceedsMaximum(exercises)
+                ? Optional.empty()
+                : points(exercises);
     }
 
     boolean exceedsMaximum(List<String> exercises) {
-        return of(exercises).anyMatch(each -> each.points().exceedMaximum());
+        return resultsFor(exercises).anyMatch(each -> each.points().exceedMaximum());
     }
 
-    public Stream<Scored> of(List<String> exercises) {
+    public Stream<Scored> resultsFor(List<String> exercises) {
         return exercises.stream().flatMap(exercise -> Stream.ofNullable(results.get(exercise)));
     }
 

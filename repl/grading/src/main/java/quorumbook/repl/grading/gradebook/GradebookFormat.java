@@ -16,7 +16,7 @@ public interface GradebookFormat {
      * @param notes general advice, which applies to every file of this format
      * @param warnings what the teacher has to decide before importing this file
      */
-    record Written(Path file, List<String> notes, List<String> warnings) {}
+    record WrittenFile(Path file, List<String> notes, List<String> warnings) {}
 
     /**
      * The exercises that a file can cover, in the course's order.
@@ -62,14 +62,14 @@ public interface GradebookFormat {
     Optional<String> refusal(Optional<Roster> roster, Collection<Identity> learners);
 
     /** Whether the file is imported into a course site such as Canvas or Moodle, where students see the grades. */
-    default boolean isForASite() {
+    default boolean isForCourseSite() {
         return true;
     }
 
-    default Written write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
+    default WrittenFile write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
         return write(folder, "gradebook", grades, exercises);
     }
 
     /** @param name the file's name without its extension */
-    Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException;
+    WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException;
 }

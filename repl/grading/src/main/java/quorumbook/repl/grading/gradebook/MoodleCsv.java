@@ -57,40 +57,42 @@ final class MoodleCsv implements GradebookFormat {
     }
 
     @Override
-    public Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
+    public WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
         Id id = id(grades.roster().orElseThrow()).orElseThrow();
         List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
         rows.add(SiteCsv.row(List.of(id.heading(), "Full name"), columns, Total::name));
-        List<String> leftOut = new ArrayList<>();
-        List<String> erased = new ArrayList<>();
+        List<String> namesWithoutId = new ArrayList<>();
+        List<String> namesWithEmptyCell = new ArrayList<>();
         for (Entry entry : grades.entries()) {
-            String own =
+            String studentId =
                     entry.student().map(student -> student.cell(id.column())).orElse("");
-            long withPoints = columns.stream()
-                    .filter(each -> entry.pointsForASite(each.exercises()).isPresent())
+            long columnsWithPoints = columns.stream()
+                    .filter(each -> entry.pointsForCourseSite(each.exercises()).isPresent())
                     .count();
-            if (withPoints > 0 && own.isEmpty()) {
-                leftOut.add(entry.name());
-            } else if (withPoints > 0) {
+            if (columnsWithPoints > 0 && studentId.isEmpty()) {
+                namesWithoutId.add(entry.name());
+            } else if (columnsWithPoints > 0) {
                 rows.add(SiteCsv.row(
-                        List.of(own, SiteCsv.name(entry)),
+                        List.of(studentId, SiteCsv.name(entry)),
                         columns,
-                        each -> SiteCsv.number(entry.pointsForASite(each.exercises()))));
-                if (withPoints < columns.size()) {
-                    erased.add(entry.name());
+                        each -> SiteCsv.number(entry.pointsForCourseSite(each.exercises()))));
+                if (columnsWithPoints < columns.size()) {
+                    namesWithEmptyCell.add(entry.name());
                 }
             }
         }
-        List<String> notes = new ArrayList<>(List.of(maximums(grades, columns)));
-        SiteCsv.latePenalties(grades.entries(), exercises.current()).ifPresent(notes::add);
-        SiteCsv.withoutUpload(grades.entries(), exercises.current()).ifPresent(notes::add);
-        return new Written(
-                SiteCsv.write(folder.resolve(name + ".csv"), rows), notes, SiteCsv.warnings(leftOut, erased));
+        List<String> notes = new ArrayList<>(List.of(noteOnMaximums(grades, columns)));
+        SiteCsv.noteOnLatePenalties(grades.entries(), exercises.current()).ifPresent(notes::add);
+        SiteCsv.noteOnMissingUploads(grades.entries(), exercises.current()).ifPresent(notes::add);
+        return new WrittenFile(
+                SiteCsv.write(folder.resolve(name + ".csv"), rows),
+                notes,
+                SiteCsv.warnings(namesWithoutId, namesWithEmptyCell));
     }
 
     /** A note with each column's maximum, because Moodle's file format has no place for maximums. */
-    private static String maximums(ClassGrades grades, List<Total> totals) {
+    private static String noteOnMaximums(ClassGrades grades, List<Total> totals) {
         List<String> columns = totals.stream()
                 .map(each -> each.name() + " " + Score.plain(grades.max(each.exercises())))
                 .toList();

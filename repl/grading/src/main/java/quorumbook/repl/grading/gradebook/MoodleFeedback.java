@@ -34,17 +34,21 @@ public final class MoodleFeedback {
 
     public static Path write(Path file, List<Page> pages) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipFile old = open(file);
+        try (ZipFile previousZip = open(file);
                 ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            if (old != null && old.size() == pages.size() && pages.stream().allMatch(each -> has(old, each))) {
+            if (previousZip != null
+                    && previousZip.size() == pages.size()
+                    && pages.stream().allMatch(each -> has(previousZip, each))) {
                 return file;
             }
             for (Page page : pages) {
                 ZipEntry entry = new ZipEntry(page.file());
                 entry.setComment(page.version());
                 zip.putNextEntry(entry);
-                if (old != null && has(old, page)) {
-                    old.getInputStream(old.getEntry(page.file())).transferTo(zip);
+                if (previousZip != null && has(previousZip, page)) {
+                    previousZip
+                            .getInputStream(previousZip.getEntry(page.file()))
+                            .transferTo(zip);
                 } else {
                     zip.write(page.html().get().getBytes(StandardCharsets.UTF_8));
                 }

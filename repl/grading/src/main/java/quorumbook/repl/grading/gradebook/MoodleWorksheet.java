@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.grading.gradebook.GradebookFormat.Written;
+import quorumbook.repl.grading.gradebook.GradebookFormat.WrittenFile;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.MoodleRow;
@@ -23,11 +23,15 @@ import quorumbook.repl.grading.rubric.Score;
  * comments. Moodle silently skips a grade above its maximum, so points are scaled to that maximum.
  *
  * @param original the worksheet that Moodle wrote
- * @param unlisted the students who are in no worksheet for these exercises
+ * @param unlistedStudents the students who are in no worksheet for these exercises
  * @param ourMaximum the sum of the exercises' maximum points in Quorumbook
  */
 public record MoodleWorksheet(
-        Roster original, List<Line> lines, List<Entry> unlisted, List<String> exercises, BigDecimal ourMaximum) {
+        Roster original,
+        List<Line> lines,
+        List<Entry> unlistedStudents,
+        List<String> exercises,
+        BigDecimal ourMaximum) {
     /** @param isOverdue whether Moodle has no submission from this student, and the student's deadline has passed */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
@@ -49,7 +53,7 @@ public record MoodleWorksheet(
                 .findFirst();
     }
 
-    public Written write(Path file) throws IOException {
+    public WrittenFile write(Path file) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         rows.add(Stream.of(Column.ID, Column.NAME, Column.GRADE, Column.GRADE_MODIFIED)
                 .map(column -> original.headings().getOrDefault(column, "Full name"))
@@ -59,7 +63,7 @@ public record MoodleWorksheet(
                     line.row().cells().cell(Column.ID),
                     SiteCsv.name(line.entry()),
                     SiteCsv.number(grade(line)),
-                    modified(line.row())));
+                    gradeModifiedTime(line.row())));
         }
         List<String> notes = new ArrayList<>();
         BigDecimal moodleMaximum = maximum(original).orElseThrow();
@@ -68,9 +72,9 @@ public record MoodleWorksheet(
                     "The points are scaled from {0} to Moodle's maximum of {1}.",
                     Score.plain(ourMaximum), Score.plain(moodleMaximum)));
         }
-        SiteCsv.latePenalties(lines.stream().map(Line::entry).toList(), exercises)
+        SiteCsv.noteOnLatePenalties(lines.stream().map(Line::entry).toList(), exercises)
                 .ifPresent(notes::add);
-        return new Written(SiteCsv.write(file, rows), notes, warnings());
+        return new WrittenFile(SiteCsv.write(file, rows), notes, warnings());
     }
 
     /** The grade to write. Moodle omits an empty grade from the course total, so overdue work gets a 0 unless Moodle has a grade. */
@@ -82,16 +86,16 @@ public record MoodleWorksheet(
         boolean getsZero = line.isOverdue()
                 && line.row().number(Column.GRADE).isEmpty()
                 && line.entry()
-                        .of(exercises)
+                        .resultsFor(exercises)
                         .allMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN));
         return line.entry()
-                .pointsForASite(exercises)
+                .pointsForCourseSite(exercises)
                 .map(points -> Score.scaled(points, ourMaximum, moodleMaximum))
                 .or(() -> Optional.of(BigDecimal.ZERO.setScale(2)).filter(any -> getsZero));
     }
 
     /** The time of the last grade. Moodle writes it in the teacher's language, but PHP's {@code strtotime} reads only English. */
-    private static String modified(MoodleRow row) {
+    private static String gradeModifiedTime(MoodleRow row) {
         return row.graded().equals(Arrival.UNKNOWN)
                 ? row.cells().cell(Column.GRADE_MODIFIED)
                 : row.graded().time().replace('T', ' ');
@@ -109,9 +113,10 @@ public record MoodleWorksheet(
             if (grade.isPresent() && row.isLocked()) {
                 locked.add(Texts.of("{0} ({1})", name, Score.plain(grade.get())));
             } else if (grade.isPresent()) {
-                SiteCsv.replacement(name, row.number(Column.GRADE), grade.get()).ifPresent(replaced::add);
+                SiteCsv.describeReplacedGrade(name, row.number(Column.GRADE), grade.get())
+                        .ifPresent(replaced::add);
             }
-            if (row.graded().equals(Arrival.UNKNOWN) && !modified(row).matches("-?")) {
+            if (row.graded().equals(Arrival.UNKNOWN) && !gradeModifiedTime(row).matches("-?")) {
                 undated.add(name);
             }
         }
@@ -119,12 +124,12 @@ public record MoodleWorksheet(
                         SiteCsv.messageWithNames(
                                 "Moodle will skip these grades, because they are locked or overridden in its gradebook: {0}. Unlock them or enter them there.",
                                 locked),
-                        SiteCsv.replacements(replaced),
+                        SiteCsv.warningOnReplacedGrades(replaced),
                         SiteCsv.messageWithNames(
                                 "It has no row for {0}, whose points therefore do not reach Moodle. Run grade with a new worksheet of that assignment.",
-                                unlisted.stream()
-                                        .filter(each ->
-                                                each.pointsForASite(exercises).isPresent())
+                                unlistedStudents.stream()
+                                        .filter(each -> each.pointsForCourseSite(exercises)
+                                                .isPresent())
                                         .map(Entry::name)
                                         .toList()),
                         SiteCsv.messageWithNames(

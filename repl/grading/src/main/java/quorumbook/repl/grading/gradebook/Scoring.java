@@ -10,9 +10,9 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The rules that turn results into points.
  *
- * @param best chooses and scores the version that counts, given the learner's latest result from each source of submissions
+ * @param bestVersion chooses and scores the version that counts, given the learner's latest result from each source of submissions
  */
-public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> best) {
+public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> bestVersion) {
     /** Scores by the rubric alone, without late rules. */
     public static Scoring of(Rubric rubric) {
         return new Scoring(rubric, Term.NONE, latest -> rubric.scored(latest.get(0)));

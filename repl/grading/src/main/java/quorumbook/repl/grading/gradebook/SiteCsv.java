@@ -48,17 +48,17 @@ final class SiteCsv {
     }
 
     /**
-     * @param leftOut the learners who have points but no id
-     * @param erased the learners whose row has points in only some columns
+     * @param namesWithoutId the learners who have points but no id
+     * @param namesWithEmptyCell the learners whose row has points in only some columns
      */
-    static List<String> warnings(List<String> leftOut, List<String> erased) {
+    static List<String> warnings(List<String> namesWithoutId, List<String> namesWithEmptyCell) {
         return Stream.of(
                         messageWithNames(
                                 "These learners are not in the file, because they are not on the roster or have no id for the site: {0}.",
-                                leftOut),
+                                namesWithoutId),
                         messageWithNames(
                                 "An empty cell erases a grade or an \"excused\" on the site, and these students have one: {0}. To avoid that, import one assignment at a time.",
-                                erased))
+                                namesWithEmptyCell))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -66,21 +66,21 @@ final class SiteCsv {
     /**
      * Lists the students without an upload. They get no 0 in the file, because the download may be partial and an import cannot be undone.
      */
-    static Optional<String> withoutUpload(List<Entry> entries, List<String> exercises) {
+    static Optional<String> noteOnMissingUploads(List<Entry> entries, List<String> exercises) {
         return messageWithNames(
                 "Students without an upload have no row. Enter their 0 on the site: {0}.",
                 entries.stream()
-                        .filter(entry -> entry.absent().containsAll(exercises)
+                        .filter(entry -> entry.absentExercises().containsAll(exercises)
                                 && entry.points(exercises).isPresent())
-                        .filter(entry -> entry.of(exercises)
+                        .filter(entry -> entry.resultsFor(exercises)
                                 .allMatch(each -> each.result().nothingHandedIn()))
                         .map(Entry::name)
                         .toList());
     }
 
-    static Optional<String> latePenalties(List<Entry> entries, List<String> exercises) {
+    static Optional<String> noteOnLatePenalties(List<Entry> entries, List<String> exercises) {
         return entries.stream()
-                .flatMap(entry -> entry.of(exercises))
+                .flatMap(entry -> entry.resultsFor(exercises))
                 .filter(each -> each.is(Adjustment.Flag.LATE) && !each.is(Adjustment.Flag.OVERRIDDEN))
                 .filter(each ->
                         !each.points().beforeLateRule().equals(each.points().checks()))
@@ -91,21 +91,23 @@ final class SiteCsv {
     /**
      * Describes a grade that the file would replace. A 0 on the site is ignored, as it is usually from an earlier import for missing work.
      */
-    static Optional<String> replacement(String name, Optional<BigDecimal> onSite, BigDecimal inFile) {
+    static Optional<String> describeReplacedGrade(String name, Optional<BigDecimal> onSite, BigDecimal inFile) {
         return onSite.filter(each -> each.signum() > 0 && each.compareTo(inFile) != 0)
                 .map(each -> Message.of(
                         "{0} ({1} on the site, {2} in this file)", name, Score.plain(each), Score.plain(inFile)));
     }
 
-    static Optional<String> replacements(List<String> replaced) {
+    static Optional<String> warningOnReplacedGrades(List<String> replaced) {
         return messageWithNames(
                 "It replaces grades that the site has: {0}. To keep one, give it as a mark with --web.", replaced);
     }
 
     /** Fills the template with the list of names, shortened if it is long. Empty if there are no names. */
     static Optional<String> messageWithNames(String template, List<String> names) {
-        String some = names.stream().limit(MAX_NAMES).collect(Texts.joining("; "));
-        String all = names.size() > MAX_NAMES ? Message.of("{0} and {1} more", some, names.size() - MAX_NAMES) : some;
-        return Optional.of(template).filter(any -> !names.isEmpty()).map(any -> Message.of(template, all));
+        String listedNames = names.stream().limit(MAX_NAMES).collect(Texts.joining("; "));
+        String namesText = names.size() > MAX_NAMES
+                ? Message.of("{0} and {1} more", listedNames, names.size() - MAX_NAMES)
+                : listedNames;
+        return Optional.of(template).filter(any -> !names.isEmpty()).map(any -> Message.of(template, namesText));
     }
 }

@@ -37,12 +37,12 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     @Override
-    public boolean isForASite() {
+    public boolean isForCourseSite() {
         return false;
     }
 
     @Override
-    public Written write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
+    public WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {
             Worksheet sheet = workbook.newWorksheet("Grades");
@@ -73,7 +73,7 @@ final class Spreadsheet implements GradebookFormat {
                 text(sheet, row++, column, note(entry, grades, assigned));
             }
         }
-        return new Written(
+        return new WrittenFile(
                 AtomicFiles.write(folder.resolve(name + ".xlsx"), bytes.toByteArray()), List.of(), List.of());
     }
 
@@ -116,13 +116,13 @@ final class Spreadsheet implements GradebookFormat {
         if (grades.isUnmatched(entry)) {
             notes.add("not matched to the roster");
         }
-        if (entry.of(exercises).allMatch(each -> each.result().nothingHandedIn())) {
+        if (entry.resultsFor(exercises).allMatch(each -> each.result().nothingHandedIn())) {
             notes.add("nothing was handed in");
         }
-        entry.of(exercises)
+        entry.resultsFor(exercises)
                 .filter(each -> each.needsReview())
                 .forEach(each -> notes.add(each.result().exercise() + " is open: " + each.whyOpen()));
-        Scored.notes(entry.of(exercises).toList()).lines().forEach(notes::add);
+        Scored.notes(entry.resultsFor(exercises).toList()).lines().forEach(notes::add);
         return String.join("; ", notes);
     }
 

@@ -53,7 +53,7 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "oneilzoe", "1", twoOfThree("z", TREE), nothing("z", LOCK));
         add(Site.CANVAS, "张伟", "2", passed("w", TREE), unreadable("w", LOCK));
 
-        GradebookFormat.Written written = write(new CanvasCsv(), TREE, LOCK);
+        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE, LOCK);
 
         assertThat(Files.readAllLines(written.file()))
                 .containsExactly(
@@ -80,7 +80,7 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "ana", "1", passed("a", TREE), passed("a", LOCK));
         add(Site.CANVAS, "ben", "2", unreadable("b", TREE), nothing("b", LOCK));
 
-        GradebookFormat.Written written = write(new CanvasCsv(), TREE, LOCK);
+        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE, LOCK);
 
         assertThat(grades().entries()).hasSize(2);
         assertThat(Files.readAllLines(written.file()))
@@ -96,7 +96,7 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "=Points Possible", "1", passed("z", TREE));
         add(Site.NONE, "ben", "", passed("ben", TREE));
 
-        GradebookFormat.Written written = write(new CanvasCsv(), TREE);
+        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE);
 
         assertThat(Files.readAllLines(written.file())).hasSize(3).endsWith("'=points possible,1,,,,10.00");
         assertThat(written.warnings()).singleElement().asString().endsWith("no id for the site: ben.");
@@ -156,7 +156,7 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Zoé ONeil", "7", twoOfThree("z", TREE));
         add(Site.MOODLE, "张伟", "8", unreadable("w", TREE));
 
-        GradebookFormat.Written written = writeWorksheet();
+        GradebookFormat.WrittenFile written = writeWorksheet();
 
         assertThat(Files.readAllLines(written.file()))
                 .containsExactly(
@@ -177,7 +177,7 @@ class GradebookFormatsTest {
                 """.formatted(possible));
         add(Site.CANVAS, "zoe", "1", twoOfThree("z", TREE));
 
-        GradebookFormat.Written written = write(new CanvasCsv(), TREE);
+        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE);
 
         assertThat(Files.readAllLines(written.file()))
                 .containsExactly(
@@ -200,7 +200,7 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Ana", "7", nothing("a", TREE));
         add(Site.MOODLE, "Ben", "8", passed("b", TREE));
 
-        GradebookFormat.Written written = writeWorksheet();
+        GradebookFormat.WrittenFile written = writeWorksheet();
 
         assertThat(Files.readAllLines(written.file())).contains("Teilnehmer/in7,Ana,0.00,2097-03-05 14:20");
         assertThat(written.warnings())
@@ -284,13 +284,13 @@ class GradebookFormatsTest {
                 .withoutMarks();
     }
 
-    private GradebookFormat.Written write(GradebookFormat format, String... exercises) throws IOException {
+    private GradebookFormat.WrittenFile write(GradebookFormat format, String... exercises) throws IOException {
         assertThat(format.refusal(roster, learners.values())).isEmpty();
         return format.write(
                 folder, grades(), new GradebookFormat.Exercises(List.of(exercises), List.of(exercises), List.of()));
     }
 
-    private GradebookFormat.Written writeWorksheet() throws IOException {
+    private GradebookFormat.WrittenFile writeWorksheet() throws IOException {
         List<MoodleWorksheet.Line> lines = grades().entries().stream()
                 .map(each -> new MoodleWorksheet.Line(
                         MoodleRow.of(each.student().orElseThrow(), Instant.EPOCH), each, false))
