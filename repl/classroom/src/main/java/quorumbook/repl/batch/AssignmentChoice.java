@@ -98,21 +98,21 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
         Set<String> participants = download.worksheets().values().stream()
                 .flatMap(each -> each.participants().stream())
                 .collect(Collectors.toSet());
-        return scopes.imports().ofSameAssignment(Imports.Reading.uploads(download.uploads()), participants);
+        return scopes.imports().ofSameAssignment(Imports.ReadSubmissions.uploads(download.uploads()), participants);
     }
 
     private List<Assignment> earlierAssignments(SiteDownload download) {
         return term().with(importsOfSameAssignment(download).stream()
-                .flatMap(each -> scopes.named(each).stream())
+                .flatMap(each -> scopes.namedExercises(each).stream())
                 .toList());
     }
 
     private boolean hasOtherDownload(Assignment assignment, SiteDownload download) {
         List<Import> same = importsOfSameAssignment(download);
-        return scopes.imports().counting().stream()
+        return scopes.imports().active().stream()
                 .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.EARLIER_RELEASE)
-                .anyMatch(each ->
-                        !same.contains(each) && !Collections.disjoint(scopes.named(each), assignment.exercises()));
+                .anyMatch(each -> !same.contains(each)
+                        && !Collections.disjoint(scopes.namedExercises(each), assignment.exercises()));
     }
 
     /** Returns warnings about signs that the teacher meant another assignment. */

@@ -57,7 +57,7 @@ final class ClassScorer {
         this.store = store;
         GradeRequest request = gradeClass.request();
         Rubric rubric = request.rubric();
-        namedExercises = gradeClass.work().scopes().everNamed();
+        namedExercises = gradeClass.work().scopes().allNamedExercises();
         notices.addAll(noticesOfRun);
         notices.addAll(gradeClass.fileRemarks());
         gradeClass.matching().map(Matching::problems).ifPresent(notices::addAll);
@@ -138,7 +138,7 @@ final class ClassScorer {
                 || shown.stream().anyMatch(Scored::needsReview)
                 || !changed.isEmpty()
                 || !unreadable.isEmpty()
-                || !gradeClass.work().withAmbiguousTimes().isEmpty();
+                || !gradeClass.work().learnersWithAmbiguousTimes().isEmpty();
         List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, exercisesOfRun))
                 .flatMap(List::stream)
                 .toList();

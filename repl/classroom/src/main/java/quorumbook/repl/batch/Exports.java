@@ -41,7 +41,7 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
     /** Throws if a gradebook lacks the student ids that it needs. Called before judging, so that the teacher does not wait in vain. */
     static void requireIds(GradeClass gradeClass) {
         for (GradebookFormat format : gradeClass.request().formats().gradebooks()) {
-            List<Roster> worksheets = gradeClass.work().moodleWeeks().stream()
+            List<Roster> worksheets = gradeClass.work().moodleAssignments().stream()
                     .flatMap(each -> each.worksheet().stream())
                     .toList();
             Optional<String> refusal = format.name().equals(MOODLE) && !worksheets.isEmpty()

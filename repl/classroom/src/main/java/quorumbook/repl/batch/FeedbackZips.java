@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
-import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.PageVersion;
 import quorumbook.repl.grading.report.ReportPages;
@@ -31,7 +31,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         Map<String, Entry> rows = scores.rows();
         List<Path> written = new ArrayList<>();
         Optional<Path> current = Optional.empty();
-        for (MoodleWeek moodleAssignment : files.moodleWeeks()) {
+        for (MoodleAssignment moodleAssignment : files.moodleWeeks()) {
             List<String> exercises = files.exercises(moodleAssignment);
             List<String> withoutOwnPage = new ArrayList<>();
             List<MoodleFeedback.Page> pages = new ArrayList<>();
@@ -67,7 +67,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
     }
 
     /** Returns the recipients by their number in Moodle. They include students who have a mark but no upload. */
-    private Map<String, List<Entry>> recipients(MoodleWeek moodleAssignment, Map<String, Entry> rows) {
+    private Map<String, List<Entry>> recipients(MoodleAssignment moodleAssignment, Map<String, Entry> rows) {
         GradeClass gradeClass = scores.gradeClass();
         Map<String, List<Entry>> recipients = new TreeMap<>();
         moodleAssignment

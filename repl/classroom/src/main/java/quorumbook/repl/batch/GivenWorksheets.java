@@ -52,7 +52,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
                         file));
             }
             Optional<List<String>> exercises = scopes.downloadOf(worksheet.participants())
-                    .map(scopes::named)
+                    .map(scopes::namedExercises)
                     .or(() -> hasDownloadWithoutWorksheet ? Optional.empty() : exercisesOf(file));
             if (exercises.isEmpty() && isForExport) {
                 throw new GradeRequest.UnclearException(

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Imports;
-import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.intake.Identity;
@@ -74,7 +74,7 @@ public record GradeClass(
                 new HandIns(work.handIns(), deadlines),
                 readOverrides(request, people),
                 remarks);
-        work.moodleWeeks().forEach(gradeClass::grantExtensions);
+        work.moodleAssignments().forEach(gradeClass::grantExtensions);
         request.gradescope().ifPresent(gradeClass::grantExtensions);
         return gradeClass;
     }
@@ -98,7 +98,7 @@ public record GradeClass(
         return People.of(work.learners(stored).and(new Learners(withoutWork, Map.of())), keys, roster);
     }
 
-    private void grantExtensions(MoodleWeek moodleAssignment) {
+    private void grantExtensions(MoodleAssignment moodleAssignment) {
         for (Assignment assignment : request.term().with(moodleAssignment.exercises())) {
             for (MoodleRow row : moodleAssignment.rows().values()) {
                 row.ownDue()
@@ -147,7 +147,7 @@ public record GradeClass(
     List<String> downloadedExercises() {
         return addedImports.stream()
                 .filter(each -> each.kind() == Import.Kind.DOWNLOAD || each.kind() == Import.Kind.WORKSHEET)
-                .flatMap(each -> work.scopes().named(each).stream())
+                .flatMap(each -> work.scopes().namedExercises(each).stream())
                 .filter(id ->
                         !request.isNamedByTeacher() || request.wantedExercises().contains(id))
                 .distinct()
@@ -158,7 +158,7 @@ public record GradeClass(
     public Collection<ZonedDateTime> firstArrivals(Assignment assignment) {
         Map<String, ZonedDateTime> first = new HashMap<>();
         work.handIns().stream()
-                .filter(each -> each.isText() && assignment.exercises().contains(each.exercise()))
+                .filter(each -> each.hasText() && assignment.exercises().contains(each.exercise()))
                 .forEach(each -> each.arrival()
                         .in(assignment.due().getZone())
                         .ifPresent(time ->
@@ -168,7 +168,7 @@ public record GradeClass(
 
     /** The members' hand-ins that earn no points, such as drafts, where the member has no text that counts for that exercise. */
     List<HandIn> uncountedHandIns() {
-        return work.uncounted().stream()
+        return work.ungradedHandIns().stream()
                 .filter(each -> people.owner(each.learner())
                         .filter(person -> person.keys().stream()
                                 .allMatch(key -> handIns.texts(key, each.exercise())

@@ -25,7 +25,7 @@ public record GradeInput(
         Learners learners,
         List<ClassRecords> classes,
         List<String> warnings) {
-    public record Addition(Imports.Reading reading, Scope scope, List<Path> worksheets) {
+    public record Addition(Imports.ReadSubmissions reading, Scope scope, List<Path> worksheets) {
         Import addTo(Imports imports, Term term) throws IOException {
             return imports.add(reading, scope, worksheets, term);
         }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.ClassWork;
-import quorumbook.repl.grading.imports.EarlierRelease;
+import quorumbook.repl.grading.imports.EarlierReleaseMigration;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.imports.Import;
@@ -128,7 +128,8 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
     private void migrate(Store store) throws IOException {
         if (gradeClass.work().imports().needMigration()) {
             Imports imports = Imports.in(request().out());
-            new EarlierRelease(request().out(), store).addTo(imports, request().term());
+            new EarlierReleaseMigration(request().out(), store)
+                    .addTo(imports, request().term());
             imports.save(store);
         }
     }
@@ -164,7 +165,7 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
     private static List<String> lastTexts(HandIns shown, Person person, String exercise) {
         return person.keys().stream()
                 .flatMap(key -> shown.texts(key, exercise).reduce((older, newer) -> newer).stream())
-                .map(HandIn::submitted)
+                .map(HandIn::textSha256)
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import quorumbook.repl.grading.term.Term;
 /** Describes the imports, which are the sets of submissions stored in a grades folder, for the terminal and the report. */
 record ImportList(GradeClass gradeClass) {
     List<String> all() {
-        return gradeClass.work().imports().counting().stream()
+        return gradeClass.work().imports().active().stream()
                 .sorted(Comparator.comparingInt(Import::number))
                 .map(this::describe)
                 .toList();
@@ -58,7 +58,8 @@ record ImportList(GradeClass gradeClass) {
     /** The names of the import's assignments, or else of its exercises. */
     String subject(Import source) {
         Scopes scopes = gradeClass.work().scopes();
-        List<String> exercises = source.kind() == Import.Kind.WORKSHEET ? scopes.named(source) : scopes.counted(source);
+        List<String> exercises =
+                source.kind() == Import.Kind.WORKSHEET ? scopes.namedExercises(source) : scopes.gradedExercises(source);
         if (exercises.containsAll(scopes.course())) {
             return Message.of("all exercises");
         }

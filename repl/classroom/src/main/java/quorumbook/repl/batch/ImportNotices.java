@@ -16,7 +16,7 @@ import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Import.Kind;
 import quorumbook.repl.grading.imports.Imports;
-import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
@@ -36,9 +36,9 @@ import quorumbook.repl.grading.term.Term;
 record ImportNotices(GradeClass gradeClass, List<String> exercises) {
     List<String> all() {
         List<String> notices = new ArrayList<>();
-        for (Import each : gradeClass.work().imports().counting()) {
+        for (Import each : gradeClass.work().imports().active()) {
             if (each.kind() == Kind.DOWNLOAD
-                    && gradeClass.work().scopes().counted(each).isEmpty()) {
+                    && gradeClass.work().scopes().gradedExercises(each).isEmpty()) {
                 notices.add(Message.of(
                         "Import {0}, {1}, counts for no assignment. Give it again with --assignment, or add --withdraw {0}.",
                         each.number(), each.name()));
@@ -60,7 +60,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                         hiddenAuthorsNotice())
                 .flatMap(Optional::stream)
                 .forEach(notices::add);
-        for (MoodleWeek moodleAssignment : gradeClass.work().moodleWeeks()) {
+        for (MoodleAssignment moodleAssignment : gradeClass.work().moodleAssignments()) {
             if (!Collections.disjoint(moodleAssignment.exercises(), exercises)) {
                 Stream.of(missingUploadNotice(moodleAssignment), latenessMismatchNotice(moodleAssignment))
                         .flatMap(Optional::stream)
@@ -79,16 +79,19 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                 .findFirst()
                 .map(later -> Message.of(
                         "{0} no longer has all work of {1}, which still counts from import {2}. To remove it, add --withdraw {2}.",
-                        later.name(), Remarks.joinAbbreviated(imports.onlyIn(earlier, later, term)), earlier.number()));
+                        later.name(),
+                        Remarks.joinAbbreviated(imports.learnersWithWorkOnlyIn(earlier, later, term)),
+                        earlier.number()));
     }
 
     /** Warns of a folder that was given for a second assignment. The first import stays, since one folder may hold the whole term. */
     private Optional<String> folderGivenTwiceNotice(Import earlier) {
         Scopes scopes = gradeClass.work().scopes();
-        List<Import> folders = scopes.imports().counting().stream()
+        List<Import> folders = scopes.imports().active().stream()
                 .filter(each -> each.kind() == Kind.FOLDER)
                 .toList();
-        Predicate<Import> sharesExercises = other -> !Collections.disjoint(scopes.named(other), scopes.named(earlier));
+        Predicate<Import> sharesExercises =
+                other -> !Collections.disjoint(scopes.namedExercises(other), scopes.namedExercises(earlier));
         boolean isGivenAgain = folders.contains(earlier)
                 && gradeClass.addedImports().stream()
                         .anyMatch(later -> later.content().equals(earlier.content()) && !sharesExercises.test(later));
@@ -104,7 +107,8 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
     private Optional<String> missingDownloadNotice(Import worksheet) {
         boolean lacksDownload = worksheet.kind() == Kind.WORKSHEET
                 && gradeClass.isAdded(worksheet)
-                && !gradeClass.work().scopes().named(worksheet).stream().allMatch(gradeClass.handIns()::has);
+                && !gradeClass.work().scopes().namedExercises(worksheet).stream()
+                        .allMatch(gradeClass.handIns()::has);
         return lacksDownload
                 ? Optional.of(
                         Message.of("{0} has no submissions yet. Give its download together with it.", worksheet.name()))
@@ -187,7 +191,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
     }
 
     private Optional<String> ambiguousTimesNotice() {
-        return joinNames(gradeClass.work().withAmbiguousTimes().stream().map(this::name))
+        return joinNames(gradeClass.work().learnersWithAmbiguousTimes().stream().map(this::name))
                 .map(names -> Message.of(
                         "Two different uploads of {0} have the same time, so a worksheet is older or newer than its download. Give each download again with its own worksheet.",
                         names));
@@ -204,7 +208,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                         each.source().number()));
     }
 
-    private Optional<String> missingUploadNotice(MoodleWeek moodleAssignment) {
+    private Optional<String> missingUploadNotice(MoodleAssignment moodleAssignment) {
         Set<List<Object>> downloaded = gradeClass.work().handIns().stream()
                 .filter(each -> moodleAssignment.exercises().contains(each.exercise()))
                 .flatMap(each -> gradeClass.people().owner(each.learner()).stream()
@@ -226,7 +230,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
      * Reports lateness that differs from Moodle's. Two expected differences are skipped: Moodle does not know the extensions in the term's
      * file, and it counts the seconds of the due minute as late.
      */
-    private Optional<String> latenessMismatchNotice(MoodleWeek moodleAssignment) {
+    private Optional<String> latenessMismatchNotice(MoodleAssignment moodleAssignment) {
         List<Assignment> assignments = gradeClass.request().term().with(moodleAssignment.exercises());
         if (assignments.size() != 1 || assignments.get(0).late().percent() == 0) {
             return Optional.empty();

@@ -19,7 +19,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.gradebook.Entry;
-import quorumbook.repl.grading.imports.EarlierRelease;
+import quorumbook.repl.grading.imports.EarlierReleaseMigration;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -113,7 +113,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         MarkedWork work = Objects.requireNonNull(entry.work().get(exercise));
         Stream<String> texts = entry.person().keys().stream()
                 .flatMap(key -> gradeClass.handIns().texts(key, exercise))
-                .map(HandIn::submitted);
+                .map(HandIn::textSha256);
         Stream<String> unjudged = work.latest().stream()
                 .filter(each -> each.submitted().isEmpty() && !each.nothingHandedIn())
                 .map(AttemptResult::attempt);
@@ -150,7 +150,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         Path rubricUsedFile = out.resolve("rubric-used.txt");
         return new LastRun(
                 !Learners.in(out).students().isEmpty() || Files.exists(out.resolve("canvas/.needs-roster")),
-                EarlierRelease.hadTerm(out),
+                EarlierReleaseMigration.hadTerm(out),
                 Files.exists(rubricUsedFile)
                         ? Optional.of(StoredFile.text(rubricUsedFile).strip())
                         : rubricOfReleasedGrades(request, classes),

@@ -16,7 +16,7 @@ import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleWorksheet;
-import quorumbook.repl.grading.imports.MoodleWeek;
+import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.report.FileName;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
@@ -66,7 +66,7 @@ record SiteFiles(ClassScores scores) {
         Map<String, Entry> rows = grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
         SiteSelection selection = scores.gradeClass().siteSelection();
         List<SiteFile> files = new ArrayList<>();
-        for (MoodleWeek moodleAssignment : assignmentsWithWorksheet()) {
+        for (MoodleAssignment moodleAssignment : assignmentsWithWorksheet()) {
             List<String> exercises = exercises(moodleAssignment);
             List<MoodleWorksheet.Line> lines = moodleAssignment.rows().values().stream()
                     .flatMap(row -> scores.gradeClass().person(row).map(person -> rows.get(person.key())).stream()
@@ -87,8 +87,8 @@ record SiteFiles(ClassScores scores) {
         return files;
     }
 
-    private List<Entry> studentsMissingFromWorksheets(MoodleWeek moodleAssignment, ClassGrades grades) {
-        Set<String> listed = scores.gradeClass().work().moodleWeeks().stream()
+    private List<Entry> studentsMissingFromWorksheets(MoodleAssignment moodleAssignment, ClassGrades grades) {
+        Set<String> listed = scores.gradeClass().work().moodleAssignments().stream()
                 .filter(each -> each.exercises().equals(moodleAssignment.exercises()))
                 .flatMap(each -> each.rows().values().stream())
                 .flatMap(row -> scores.gradeClass().person(row).map(Person::key).stream())
@@ -99,16 +99,16 @@ record SiteFiles(ClassScores scores) {
     }
 
     /** The Moodle assignments that have graded exercises, sorted by the time at which their worksheet was downloaded. */
-    List<MoodleWeek> moodleWeeks() {
-        return scores.gradeClass().work().moodleWeeks().stream()
+    List<MoodleAssignment> moodleWeeks() {
+        return scores.gradeClass().work().moodleAssignments().stream()
                 .filter(moodleAssignment -> !exercises(moodleAssignment).isEmpty())
-                .sorted(Comparator.comparing(MoodleWeek::saved)
+                .sorted(Comparator.comparing(MoodleAssignment::worksheetSavedAt)
                         .thenComparing(
                                 moodleAssignment -> moodleAssignment.exercises().toString()))
                 .toList();
     }
 
-    List<MoodleWeek> assignmentsWithWorksheet() {
+    List<MoodleAssignment> assignmentsWithWorksheet() {
         return moodleWeeks().stream()
                 .filter(moodleAssignment -> moodleAssignment
                         .worksheet()
@@ -117,7 +117,7 @@ record SiteFiles(ClassScores scores) {
                 .toList();
     }
 
-    List<String> exercises(MoodleWeek moodleAssignment) {
+    List<String> exercises(MoodleAssignment moodleAssignment) {
         boolean isWholeCourse = moodleAssignment.exercises().isEmpty()
                 && scores.request().term().equals(Term.NONE);
         return scores.exercises().assigned().stream()
@@ -126,7 +126,7 @@ record SiteFiles(ClassScores scores) {
     }
 
     /** Adds "-groups" if Moodle has two assignments for the same exercises, because some students hand in as groups and others alone. */
-    String fileName(MoodleWeek moodleAssignment) {
+    String fileName(MoodleAssignment moodleAssignment) {
         boolean isOneOfTwo = moodleWeeks().stream()
                         .filter(each -> each.exercises().equals(moodleAssignment.exercises()))
                         .count()

@@ -18,7 +18,7 @@ import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Import.Kind;
 import quorumbook.repl.grading.imports.Imports;
-import quorumbook.repl.grading.imports.Imports.Reading;
+import quorumbook.repl.grading.imports.Imports.ReadSubmissions;
 import quorumbook.repl.grading.imports.Scope;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.Intake;
@@ -61,7 +61,7 @@ final class SubmissionReader {
                     + ", where submissions are. Name another folder with --out.");
         }
         if (request.submissions().isEmpty()
-                && scopes.imports().counting().isEmpty()
+                && scopes.imports().active().isEmpty()
                 && learnerKeys.isEmpty()
                 && request.withdrawnImports().isEmpty()) {
             throw new IllegalArgumentException(Message.of(
@@ -70,7 +70,7 @@ final class SubmissionReader {
         }
         request.withdrawnImports().forEach(scopes.imports()::withdraw);
         scopes.imports()
-                .counting()
+                .active()
                 .forEach(each -> scopes.imports().uploads(each).forEach(upload -> learnerKeys.add(upload.key())));
         GivenWorksheets worksheets = GivenWorksheets.read(request);
         Map<Boolean, List<Path>> isDownload = request.submissions().stream()
@@ -88,7 +88,8 @@ final class SubmissionReader {
         for (Map.Entry<Path, List<String>> each : worksheets
                 .exercisesOfWorksheetsWithoutDownload(downloads, scopes)
                 .entrySet()) {
-            Reading reading = new Reading(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
+            ReadSubmissions reading =
+                    new ReadSubmissions(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
             add(reading, List.of(), each.getValue(), Set.of(each.getKey()));
         }
         return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, warnings);
@@ -127,7 +128,7 @@ final class SubmissionReader {
             warnings.addAll(choice.warnings(download, exercises));
             Intakes named = open(List.of(download.path()), exercises, each.getValue());
             add(
-                    Reading.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
+                    ReadSubmissions.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
                     named.learners(),
                     exercises,
                     download.worksheets().keySet());
@@ -138,9 +139,9 @@ final class SubmissionReader {
     /** A classroom keeps receiving work, so a run without submissions reads it again, and adds the assignments that have become due. */
     private void readClassroomsAgain() throws IOException {
         Map<List<String>, List<String>> classrooms = new LinkedHashMap<>();
-        scopes.imports().counting().stream()
+        scopes.imports().active().stream()
                 .filter(each -> each.kind() == Kind.CLASSROOM)
-                .forEach(each -> classrooms.put(each.paths(), scopes.named(each)));
+                .forEach(each -> classrooms.put(each.paths(), scopes.namedExercises(each)));
         List<String> due = request.namedExercises().stream()
                 .filter(id -> term.with(id).stream().allMatch(each -> request.isDue(each, each.due())))
                 .toList();
@@ -195,7 +196,8 @@ final class SubmissionReader {
         warnings.addAll(found.remarks());
         Kind kind = roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM;
         add(
-                Reading.of(kind, paths, new Intakes(selectedWork, folderRemarks, found.keys()), workForAllExercises),
+                ReadSubmissions.of(
+                        kind, paths, new Intakes(selectedWork, folderRemarks, found.keys()), workForAllExercises),
                 selectedWork,
                 exercises,
                 Set.of());
@@ -204,9 +206,9 @@ final class SubmissionReader {
     /** A classroom's hand-ins have their own times and no assignment, so they count for every exercise ever named for its folder. */
     private List<String> withEarlierExercises(List<Path> paths, List<String> named) {
         return Stream.concat(
-                        scopes.imports().counting().stream()
+                        scopes.imports().active().stream()
                                 .filter(each -> each.paths().equals(Import.absolute(paths)))
-                                .flatMap(each -> scopes.named(each).stream()),
+                                .flatMap(each -> scopes.namedExercises(each).stream()),
                         named.stream())
                 .distinct()
                 .toList();
@@ -237,7 +239,7 @@ final class SubmissionReader {
         learners = learners.with(found);
     }
 
-    private void add(Reading reading, List<Intake> found, List<String> exercises, Set<Path> worksheets)
+    private void add(ReadSubmissions reading, List<Intake> found, List<String> exercises, Set<Path> worksheets)
             throws IOException {
         Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(worksheets));
         additions.add(addition);

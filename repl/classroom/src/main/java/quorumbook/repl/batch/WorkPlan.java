@@ -45,10 +45,10 @@ record WorkPlan(GradeClass gradeClass, Store store) {
                     .imports()
                     .texts(
                             each.getKey(),
-                            each.getValue().stream().map(HandIn::submitted).collect(Collectors.toSet()));
+                            each.getValue().stream().map(HandIn::textSha256).collect(Collectors.toSet()));
             each.getValue()
                     .forEach(handIn ->
-                            tasks.add(task(handIn, Objects.requireNonNull(texts.get(handIn.submitted())), seed)));
+                            tasks.add(task(handIn, Objects.requireNonNull(texts.get(handIn.textSha256())), seed)));
         }
         return List.copyOf(tasks);
     }
@@ -59,7 +59,7 @@ record WorkPlan(GradeClass gradeClass, Store store) {
         long attemptSeed = Submission.answeredSeed(
                         request.content().lab(exercise).orElseThrow(), text)
                 .orElse(GradingTask.seed(seed, handIn.receiptKey(), handIn.exercise()));
-        return new GradingTask(handIn.receiptKey(), exercise, text, handIn.submitted(), attemptSeed)
+        return new GradingTask(handIn.receiptKey(), exercise, text, handIn.textSha256(), attemptSeed)
                 .withExtended(request.rubric().asksForExtended(handIn.exercise()));
     }
 

@@ -15,8 +15,8 @@ final class AuthorKeys {
     /** Maps each additional key of a person to the main key, under which their work counts. */
     private final Map<String, String> mainKeys = new HashMap<>();
 
-    AuthorKeys(List<Authorship> all, MoodleClass moodle) {
-        all.forEach(each -> identities.put(each.key(), each.upload().identity()));
+    AuthorKeys(List<Authorship> authorships, MoodleClass moodle) {
+        authorships.forEach(each -> identities.put(each.key(), each.upload().identity()));
         // Moodle's participant numbers grow with each assignment, so sorting by them gives a student the key of their
         // first upload.
         Comparator<Authorship> order = Comparator.comparing(
@@ -25,28 +25,28 @@ final class AuthorKeys {
                 .thenComparing(each -> each.upload().identity().id().length())
                 .thenComparing(each -> each.upload().identity().id())
                 .thenComparing(Authorship::key);
-        Map<Student, String> first = new HashMap<>();
-        for (Authorship each : all.stream()
+        Map<Student, String> firstKeyByStudent = new HashMap<>();
+        for (Authorship each : authorships.stream()
                 .filter(any -> any.student().isPresent())
                 .sorted(order)
                 .toList()) {
             Student student = each.student().orElseThrow();
-            String main = first.computeIfAbsent(student, any -> each.key());
+            String main = firstKeyByStudent.computeIfAbsent(student, any -> each.key());
             mainKeys.put(each.key(), main);
             identities.put(main, new Identity(student.label(), Identity.Site.MOODLE, student.participant(), ""));
         }
-        all.stream()
+        authorships.stream()
                 .filter(each -> !each.upload().anonymousKey().isEmpty())
-                .forEach(each -> mainKeys.put(each.upload().anonymousKey(), learner(each)));
+                .forEach(each -> mainKeys.put(each.upload().anonymousKey(), mainKey(each)));
         mainKeys.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
     }
 
-    String learner(Authorship authorship) {
+    String mainKey(Authorship authorship) {
         return mainKeys.getOrDefault(authorship.key(), authorship.key());
     }
 
     /** The additional keys of these learners. The teacher may have used such a key when setting points or extending a deadline. */
-    List<String> furtherKeys(Set<String> learners) {
+    List<String> additionalKeys(Set<String> learners) {
         return mainKeys.keySet().stream()
                 .filter(key -> learners.contains(mainKeys.get(key)))
                 .toList();
@@ -54,10 +54,11 @@ final class AuthorKeys {
 
     /** Adds these identities. A learner from the classroom server keeps the stored name, which the teacher may have corrected. */
     Learners addTo(Learners stored) {
-        Map<String, Identity> own = new HashMap<>(identities);
-        own.entrySet()
+        Map<String, Identity> identitiesToAdd = new HashMap<>(identities);
+        identitiesToAdd
+                .entrySet()
                 .removeIf(each -> !each.getValue().site().isCourseSite()
                         && stored.identity(each.getKey()).site() == Identity.Site.CLASSROOM);
-        return stored.and(new Learners(own, mainKeys));
+        return stored.and(new Learners(identitiesToAdd, mainKeys));
     }
 }

@@ -28,7 +28,7 @@ record Authorship(
         return times.stream().findFirst().orElse(upload.upload().arrival());
     }
 
-    private Optional<Arrival> otherTime() {
+    private Optional<Arrival> timeInOtherWorksheet() {
         return times.stream()
                 .skip(1)
                 .filter(each -> !each.equals(Arrival.UNKNOWN))
@@ -40,21 +40,22 @@ record Authorship(
      * upload that has a second worksheet then uses that worksheet's time. If both uploads have a second worksheet, only the earlier import
      * uses it.
      *
-     * @param all the learner's authorships of all uploads
+     * @param learnerAuthorships the learner's authorships of all uploads
      */
-    Arrival arrival(List<Authorship> all) {
-        boolean usesOtherWorksheet = withSameTime(all)
-                .anyMatch(other -> other.otherTime().isEmpty() || other.source.number() > source.number());
-        return otherTime().filter(any -> usesOtherWorksheet).orElse(time());
+    Arrival arrival(List<Authorship> learnerAuthorships) {
+        boolean usesOtherWorksheet = withSameTime(learnerAuthorships)
+                .anyMatch(other -> other.timeInOtherWorksheet().isEmpty() || other.source.number() > source.number());
+        return timeInOtherWorksheet().filter(any -> usesOtherWorksheet).orElse(time());
     }
 
-    boolean hasAmbiguousTime(List<Authorship> all) {
-        return otherTime().isEmpty()
-                && withSameTime(all).anyMatch(other -> other.otherTime().isEmpty());
+    boolean hasAmbiguousTime(List<Authorship> learnerAuthorships) {
+        return timeInOtherWorksheet().isEmpty()
+                && withSameTime(learnerAuthorships)
+                        .anyMatch(other -> other.timeInOtherWorksheet().isEmpty());
     }
 
-    private Stream<Authorship> withSameTime(List<Authorship> all) {
-        return all.stream()
+    private Stream<Authorship> withSameTime(List<Authorship> learnerAuthorships) {
+        return learnerAuthorships.stream()
                 .filter(any -> !times.isEmpty() && !time().equals(Arrival.UNKNOWN))
                 .filter(other -> other.upload.upload().equals(upload.upload())
                         && other.time().equals(time()))

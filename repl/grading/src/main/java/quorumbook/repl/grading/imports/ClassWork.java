@@ -29,31 +29,32 @@ public final class ClassWork {
     private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
     private final Map<List<String>, List<HandIn>> inOtherImports = new LinkedHashMap<>();
 
-    private final Set<String> withAmbiguousTimes = new TreeSet<>();
+    private final Set<String> learnersWithAmbiguousTimes = new TreeSet<>();
 
     /** @param roster the teacher's own roster, as opposed to a Moodle worksheet */
     public ClassWork(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
         moodle = new MoodleClass(scopes, roster);
-        List<Authorship> authorships = imports().counting().stream()
+        List<Authorship> authorships = imports().active().stream()
                 .flatMap(source ->
                         imports().uploads(source).stream().flatMap(upload -> moodle.authors(upload, source).stream()))
                 .toList();
         keys = new AuthorKeys(authorships, moodle);
-        Map<Integer, List<String>> counted =
-                imports().counting().stream().collect(Collectors.toMap(Import::number, scopes::counted));
-        Set<String> graded = counted.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        for (List<Authorship> own : authorships.stream()
-                .collect(Collectors.groupingBy(keys::learner, TreeMap::new, Collectors.toList()))
+        Map<Integer, List<String>> importExercises =
+                imports().active().stream().collect(Collectors.toMap(Import::number, scopes::gradedExercises));
+        Set<String> allGradedExercises =
+                importExercises.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        for (List<Authorship> ofOneLearner : authorships.stream()
+                .collect(Collectors.groupingBy(keys::mainKey, TreeMap::new, Collectors.toList()))
                 .values()) {
-            for (Authorship authorship : own) {
+            for (Authorship authorship : ofOneLearner) {
                 add(
                         authorship,
-                        authorship.arrival(own),
-                        counted.getOrDefault(authorship.source().number(), List.of()),
-                        graded);
-                if (authorship.hasAmbiguousTime(own)) {
-                    withAmbiguousTimes.add(keys.learner(authorship));
+                        authorship.arrival(ofOneLearner),
+                        importExercises.getOrDefault(authorship.source().number(), List.of()),
+                        allGradedExercises);
+                if (authorship.hasAmbiguousTime(ofOneLearner)) {
+                    learnersWithAmbiguousTimes.add(keys.mainKey(authorship));
                 }
             }
         }
@@ -61,10 +62,11 @@ public final class ClassWork {
         addUngradedWork();
     }
 
-    /** Adds one author's hand-ins for the {@code counted} exercises. {@code graded} has the exercises that any import is graded for. */
-    private void add(Authorship authorship, Arrival arrival, List<String> counted, Set<String> graded) {
+    /** Adds one author's hand-ins for the {@code importExercises} exercises. {@code allGradedExercises} has the exercises that any import is graded for. */
+    private void add(
+            Authorship authorship, Arrival arrival, List<String> importExercises, Set<String> allGradedExercises) {
         Submitted upload = authorship.upload();
-        for (String exercise : counted) {
+        for (String exercise : importExercises) {
             List<HandIn> texts = texts(authorship, exercise, arrival);
             Optional<Problem> problem = Optional.ofNullable(upload.problems().get(exercise));
             if (authorship.isDraft() && !texts.isEmpty()) {
@@ -81,27 +83,31 @@ public final class ClassWork {
         // Record work for exercises that this import is not graded for. Skip anonymous learners, whose key differs in
         // each assignment.
         upload.texts().keySet().stream()
-                .filter(exercise ->
-                        !authorship.isAnonymous() && graded.contains(exercise) && !counted.contains(exercise))
+                .filter(exercise -> !authorship.isAnonymous()
+                        && allGradedExercises.contains(exercise)
+                        && !importExercises.contains(exercise))
                 .forEach(exercise -> addTo(inOtherImports, texts(authorship, exercise, arrival)));
         if (authorship.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
-            moodle.week(authorship.source())
+            moodle.assignmentOf(authorship.source())
                     .recipients()
                     .computeIfAbsent(upload.identity().id(), any -> new TreeSet<>())
-                    .add(keys.learner(authorship));
+                    .add(keys.mainKey(authorship));
         }
     }
 
-    private List<HandIn> texts(Authorship authorship, String exercise, Arrival ofUpload) {
+    private List<HandIn> texts(Authorship authorship, String exercise, Arrival uploadArrival) {
         return authorship.upload().versionsOf(exercise).stream()
                 .map(each -> handIn(
-                        authorship, exercise, each.sha256(), authorship.times().isEmpty() ? each.arrival() : ofUpload))
+                        authorship,
+                        exercise,
+                        each.sha256(),
+                        authorship.times().isEmpty() ? each.arrival() : uploadArrival))
                 .toList();
     }
 
     private HandIn handIn(Authorship authorship, String exercise, String sha256, Arrival arrival) {
         return new HandIn(
-                keys.learner(authorship),
+                keys.mainKey(authorship),
                 exercise,
                 sha256,
                 Optional.empty(),
@@ -135,12 +141,12 @@ public final class ClassWork {
      */
     private void addUngradedWork() {
         Set<List<String>> withText = handIns.stream()
-                .filter(HandIn::isText)
+                .filter(HandIn::hasText)
                 .map(HandIn::learnerAndExercise)
                 .collect(Collectors.toSet());
         drafts.keySet().removeAll(withText);
         inOtherImports.keySet().removeAll(withText);
-        for (HandIn each : uncounted()) {
+        for (HandIn each : ungradedHandIns()) {
             if (!each.upload().identity().site().isCourseSite()) {
                 handIns.add(each.with(Problem.NOT_GRADED));
             }
@@ -164,25 +170,25 @@ public final class ClassWork {
      * The work that is not graded. For each learner and exercise without a graded answer, this is the latest draft, or else the latest
      * answer in an import for other exercises.
      */
-    public List<HandIn> uncounted() {
+    public List<HandIn> ungradedHandIns() {
         Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(inOtherImports);
         all.putAll(drafts);
         return all.values().stream()
-                .map(own -> HandIns.inOrder(own).get(own.size() - 1))
+                .map(ofOneLearner -> HandIns.inOrder(ofOneLearner).get(ofOneLearner.size() - 1))
                 .toList();
     }
 
-    public boolean isDraft(HandIn uncounted) {
-        return drafts.containsKey(uncounted.learnerAndExercise());
+    public boolean isDraft(HandIn ungradedHandIn) {
+        return drafts.containsKey(ungradedHandIn.learnerAndExercise());
     }
 
     /** The learners who have two different uploads with the same submission time. */
-    public Set<String> withAmbiguousTimes() {
-        return Collections.unmodifiableSet(withAmbiguousTimes);
+    public Set<String> learnersWithAmbiguousTimes() {
+        return Collections.unmodifiableSet(learnersWithAmbiguousTimes);
     }
 
-    public List<MoodleWeek> moodleWeeks() {
-        return moodle.weeks();
+    public List<MoodleAssignment> moodleAssignments() {
+        return moodle.assignments();
     }
 
     public Participants participants() {
@@ -192,7 +198,7 @@ public final class ClassWork {
     /** The keys of all learners with a hand-in, including their additional keys. */
     public Set<String> keys() {
         Set<String> all = handIns.stream().map(HandIn::learner).collect(Collectors.toCollection(TreeSet::new));
-        all.addAll(keys.furtherKeys(all));
+        all.addAll(keys.additionalKeys(all));
         return all;
     }
 

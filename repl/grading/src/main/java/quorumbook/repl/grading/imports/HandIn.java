@@ -9,18 +9,18 @@ import quorumbook.repl.grading.intake.Identity;
 /**
  * One version of one learner's answer, or the reason why an import has no answer.
  *
- * @param submitted the SHA-256 of the answer's text; empty if there is a problem
+ * @param textSha256 the SHA-256 of the answer's text; empty if there is a problem
  * @param upload the upload that contained the answer, which the members of a group share
  */
 public record HandIn(
         String learner,
         String exercise,
-        String submitted,
+        String textSha256,
         Optional<Problem> problem,
         Arrival arrival,
         Submitted upload,
         Import source) {
-    public boolean isText() {
+    public boolean hasText() {
         return problem.isEmpty();
     }
 
@@ -37,8 +37,8 @@ public record HandIn(
         return List.of(learner, exercise);
     }
 
-    HandIn with(Problem instead) {
-        return new HandIn(learner, exercise, "", Optional.of(instead), arrival, upload, source);
+    HandIn with(Problem newProblem) {
+        return new HandIn(learner, exercise, "", Optional.of(newProblem), arrival, upload, source);
     }
 
     /**

@@ -40,17 +40,18 @@ public final class HandIns {
         this.deadlines = deadlines;
         versions = all.stream()
                 .collect(Collectors.groupingBy(HandIn::learnerAndExercise, LinkedHashMap::new, Collectors.toList()));
-        versions.replaceAll((answer, own) -> own.size() == 1 ? own : inOrder(own));
+        versions.replaceAll(
+                (answer, answerVersions) -> answerVersions.size() == 1 ? answerVersions : inOrder(answerVersions));
     }
 
     /**
      * Sorts the versions that have a {@link HandIn#position}; the rest stay in place. An undated text gets an identical dated text's time.
      */
-    static List<HandIn> inOrder(List<HandIn> own) {
-        List<HandIn> dated = own.stream()
-                .map(each -> own.stream()
-                        .filter(other -> each.isText() && each.isUndated() && !other.isUndated())
-                        .filter(other -> other.submitted().equals(each.submitted()))
+    static List<HandIn> inOrder(List<HandIn> answerVersions) {
+        List<HandIn> dated = answerVersions.stream()
+                .map(each -> answerVersions.stream()
+                        .filter(other -> each.hasText() && each.isUndated() && !other.isUndated())
+                        .filter(other -> other.textSha256().equals(each.textSha256()))
                         .findFirst()
                         .orElse(each))
                 .toList();
@@ -74,7 +75,7 @@ public final class HandIns {
 
     /** The versions that have a text. */
     public Stream<HandIn> texts(String learner, String exercise) {
-        return of(learner, exercise).stream().filter(HandIn::isText);
+        return of(learner, exercise).stream().filter(HandIn::hasText);
     }
 
     private List<HandIn> of(String learner, String exercise) {
@@ -86,12 +87,12 @@ public final class HandIns {
         return versions.values().stream().map(HandIns::latest);
     }
 
-    private static HandIn latest(List<HandIn> own) {
-        HandIn last = own.get(own.size() - 1);
+    private static HandIn latest(List<HandIn> answerVersions) {
+        HandIn last = answerVersions.get(answerVersions.size() - 1);
         return last.problem().filter(each -> !each.replacesEarlierWork()).isEmpty()
                 ? last
-                : own.stream()
-                        .filter(HandIn::isText)
+                : answerVersions.stream()
+                        .filter(HandIn::hasText)
                         .reduce((older, newer) -> newer)
                         .orElse(last);
     }
@@ -99,20 +100,20 @@ public final class HandIns {
     /** The latest hand-ins that cannot be judged, including those for which an earlier text still counts. */
     public Stream<HandIn> unreadable() {
         return versions.values().stream()
-                .map(own -> own.get(own.size() - 1))
+                .map(answerVersions -> answerVersions.get(answerVersions.size() - 1))
                 .filter(each -> each.problem()
                         .filter(problem -> !problem.equals(Problem.MISSING))
                         .isPresent());
     }
 
     public boolean isReplacedByEarlierText(HandIn unreadable) {
-        return latest(of(unreadable.learner(), unreadable.exercise())).isText();
+        return latest(of(unreadable.learner(), unreadable.exercise())).hasText();
     }
 
     /** Identifies the result's author: the id of the upload, which the members of a group share, or else the learner. */
     public String author(AttemptResult result) {
         return texts(result.learner(), result.exercise())
-                .filter(each -> each.submitted().equals(result.submitted()))
+                .filter(each -> each.textSha256().equals(result.submitted()))
                 .map(each -> each.upload().upload().id())
                 .filter(id -> !id.isEmpty())
                 .reduce((older, newer) -> newer)
@@ -121,14 +122,14 @@ public final class HandIns {
 
     /** The texts that may count, and so need a verdict. */
     public Stream<HandIn> candidates() {
-        return versions.values().stream().flatMap(own -> candidates(own).stream());
+        return versions.values().stream().flatMap(answerVersions -> candidates(answerVersions).stream());
     }
 
-    private Collection<HandIn> candidates(List<HandIn> own) {
+    private Collection<HandIn> candidates(List<HandIn> answerVersions) {
         Map<Long, HandIn> lastOfDay = new TreeMap<>();
-        if (!own.isEmpty() && latest(own).isText()) {
-            own.stream()
-                    .filter(HandIn::isText)
+        if (!answerVersions.isEmpty() && latest(answerVersions).hasText()) {
+            answerVersions.stream()
+                    .filter(HandIn::hasText)
                     .forEach(each ->
                             lastOfDay.put(deadlines.daysLate(each.learner(), each.exercise(), each.arrival()), each));
         }

@@ -59,8 +59,8 @@ public record Import(
         return paths.size() == 1 ? first : Texts.of("{0} and {1} more", first, paths.size() - 1);
     }
 
-    Import with(Scope other) {
-        return new Import(number, kind, paths, time, other, content, worksheets, remarks, withdrawn);
+    Import with(Scope newScope) {
+        return new Import(number, kind, paths, time, newScope, content, worksheets, remarks, withdrawn);
     }
 
     Import asWithdrawn() {
@@ -72,8 +72,16 @@ public record Import(
         Map<String, WorksheetFile> all = new LinkedHashMap<>();
         worksheets.forEach(each -> all.put(each.content(), each));
         earlier.worksheets.forEach(each -> all.put(each.content(), each));
-        Instant since = content.equals(earlier.content) ? earlier.time : time;
+        Instant firstImportTime = content.equals(earlier.content) ? earlier.time : time;
         return new Import(
-                earlier.number, kind, paths, since, scope, content, List.copyOf(all.values()), remarks, false);
+                earlier.number,
+                kind,
+                paths,
+                firstImportTime,
+                scope,
+                content,
+                List.copyOf(all.values()),
+                remarks,
+                false);
     }
 }

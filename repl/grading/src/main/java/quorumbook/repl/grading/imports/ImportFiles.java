@@ -28,15 +28,15 @@ import tools.jackson.databind.json.JsonMapper;
 final class ImportFiles {
     static final String FOLDER = "imports";
 
-    private final Path out;
+    private final Path gradesFolder;
     private final Map<String, byte[]> unsaved = new HashMap<>();
     private final Map<String, List<Submitted>> uploads = new HashMap<>();
     private final Map<String, Roster> worksheets = new HashMap<>();
 
     record Content(List<Submitted> uploads) {}
 
-    ImportFiles(Path out) {
-        this.out = out;
+    ImportFiles(Path gradesFolder) {
+        this.gradesFolder = gradesFolder;
     }
 
     /** Adds the uploads and their texts, and returns the SHA-256 that names their files. */
@@ -71,10 +71,10 @@ final class ImportFiles {
         return uploads.computeIfAbsent(
                 source.content(),
                 content -> new StateFile<>(FOLDER + "/" + content + ".json", Content.class)
-                        .read(out)
+                        .read(gradesFolder)
                         .orElseThrow(() -> new IllegalArgumentException(Message.of(
                                 "The files of import {0} are missing in {1}. Restore them from a backup, or add --withdraw {0} and give its download again.",
-                                source.number(), out.resolve(FOLDER))))
+                                source.number(), gradesFolder.resolve(FOLDER))))
                         .uploads());
     }
 
@@ -82,11 +82,11 @@ final class ImportFiles {
         return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
     }
 
-    /** Reads the texts of a saved import whose SHA-256 is in {@code wanted}. The result's keys are those hashes. */
-    Map<String, String> texts(Import source, Set<String> wanted) throws IOException {
+    /** Reads the texts of a saved import whose SHA-256 is in {@code wantedHashes}. The result's keys are those hashes. */
+    Map<String, String> texts(Import source, Set<String> wantedHashes) throws IOException {
         Map<String, String> texts = new HashMap<>();
         try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {
-            for (String sha256 : wanted) {
+            for (String sha256 : wantedHashes) {
                 try (InputStream in = zip.getInputStream(zip.getEntry(sha256))) {
                     texts.put(sha256, new String(in.readAllBytes(), StandardCharsets.UTF_8));
                 }
@@ -98,7 +98,7 @@ final class ImportFiles {
     void save() throws IOException {
         for (Map.Entry<String, byte[]> each : unsaved.entrySet()) {
             AtomicFiles.writeDurably(path(each.getKey()), each.getValue());
-            AtomicFiles.syncFolder(out.resolve(FOLDER));
+            AtomicFiles.syncFolder(gradesFolder.resolve(FOLDER));
         }
         unsaved.clear();
     }
@@ -110,7 +110,8 @@ final class ImportFiles {
             used.add(each.content());
             each.worksheets().forEach(file -> used.add(file.content()));
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(Files.createDirectories(out.resolve(FOLDER)))) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Files.createDirectories(gradesFolder.resolve(FOLDER)))) {
             for (Path file : files) {
                 String content = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
                 if (content.matches("\\p{XDigit}{64}") && !used.contains(content)) {
@@ -121,6 +122,6 @@ final class ImportFiles {
     }
 
     private Path path(String name) {
-        return out.resolve(FOLDER).resolve(name);
+        return gradesFolder.resolve(FOLDER).resolve(name);
     }
 }

@@ -28,7 +28,7 @@ public final class Imports {
     private static final StateFile<Content> FILE = new StateFile<>("imports.json", Content.class);
     private static final int VERSION = 1;
 
-    private final Path out;
+    private final Path gradesFolder;
     private final ImportFiles files;
     private final List<Import> all = new ArrayList<>();
     private Optional<Content> stored;
@@ -40,37 +40,38 @@ public final class Imports {
      *
      * @param texts by their SHA-256
      */
-    public record Reading(
+    public record ReadSubmissions(
             Kind kind, List<Path> paths, List<Submitted> uploads, Map<String, String> texts, List<String> remarks) {
-        /** @param whole the same submissions as {@code named}, read for every exercise and not only for those that the command names */
-        public static Reading of(Kind kind, List<Path> paths, Intakes named, List<Intake> whole) {
-            Map<String, Intake> byKey = whole.stream().collect(Collectors.toMap(Intake::learner, each -> each));
+        /** @param forAllExercises the same submissions as {@code named}, read for every exercise and not only for those that the command names */
+        public static ReadSubmissions of(Kind kind, List<Path> paths, Intakes named, List<Intake> forAllExercises) {
+            Map<String, Intake> byKey =
+                    forAllExercises.stream().collect(Collectors.toMap(Intake::learner, each -> each));
             Map<String, String> texts = new HashMap<>();
             List<Submitted> uploads = named.learners().stream()
                     .map(each -> Submitted.of(each, Optional.ofNullable(byKey.get(each.learner())), texts))
                     .toList();
-            return new Reading(kind, paths, uploads, texts, named.remarks());
+            return new ReadSubmissions(kind, paths, uploads, texts, named.remarks());
         }
 
-        public static List<Submitted> uploads(List<Intake> whole) {
-            return whole.stream()
+        public static List<Submitted> uploads(List<Intake> forAllExercises) {
+            return forAllExercises.stream()
                     .map(each -> Submitted.of(each, Optional.empty(), new HashMap<>()))
                     .toList();
         }
     }
 
-    private Imports(Path out) {
-        this.out = out;
-        files = new ImportFiles(out);
-        stored = FILE.read(out);
+    private Imports(Path gradesFolder) {
+        this.gradesFolder = gradesFolder;
+        files = new ImportFiles(gradesFolder);
+        stored = FILE.read(gradesFolder);
     }
 
     /** @throws IllegalArgumentException if the list of imports cannot be read */
-    public static Imports in(Path out) {
-        Imports imports = new Imports(out);
+    public static Imports in(Path gradesFolder) {
+        Imports imports = new Imports(gradesFolder);
         if (imports.stored.filter(each -> each.version() != VERSION).isPresent()) {
-            throw new IllegalArgumentException(
-                    Message.of("A newer release has written {0}. Update Quorumbook.", out.resolve(FILE.name())));
+            throw new IllegalArgumentException(Message.of(
+                    "A newer release has written {0}. Update Quorumbook.", gradesFolder.resolve(FILE.name())));
         }
         imports.stored.ifPresent(content -> imports.all.addAll(content.imports()));
         return imports;
@@ -78,16 +79,16 @@ public final class Imports {
 
     /** Whether the folder has results from an earlier release, which did not store imports. */
     public boolean needMigration() throws IOException {
-        return stored.isEmpty() && !Store.learners(out).isEmpty();
+        return stored.isEmpty() && !Store.learners(gradesFolder).isEmpty();
     }
 
     /** Whether another run has changed the stored list of imports since this object read it. */
     public boolean areOutdated() {
-        return !stored.equals(FILE.read(out));
+        return !stored.equals(FILE.read(gradesFolder));
     }
 
     /** The imports that are not withdrawn. */
-    public List<Import> counting() {
+    public List<Import> active() {
         return all.stream().filter(each -> !each.withdrawn()).toList();
     }
 
@@ -110,12 +111,12 @@ public final class Imports {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(Message.of(
                         "{0} has no import {1}. The end of its report lists the imports with their numbers.",
-                        out, number)));
+                        gradesFolder, number)));
         all.set(all.indexOf(found), found.asWithdrawn());
     }
 
     /** Adds the submissions as a new import and returns that import. It replaces any earlier import of the same source. */
-    public Import add(Reading reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
+    public Import add(ReadSubmissions reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
         List<WorksheetFile> sheets = new ArrayList<>();
         for (Path each : worksheets) {
             sheets.add(files.addWorksheet(each));
@@ -131,7 +132,7 @@ public final class Imports {
                 reading.remarks(),
                 false);
         if (next.kind() == Kind.DOWNLOAD) {
-            next = reassign(next, term);
+            next = shareScopeWithSameAssignment(next, term);
         }
         for (Import earlier : List.copyOf(all)) {
             if (isReplaced(earlier, next, term)) {
@@ -146,7 +147,7 @@ public final class Imports {
     /** Links each upload to its earlier anonymous key, so that its verdicts and marks are kept when Canvas or Moodle reveals its author. */
     private List<Submitted> withAnonymousKeys(List<Submitted> uploads) {
         Map<String, String> anonymous = new HashMap<>();
-        counting().stream()
+        active().stream()
                 .flatMap(each -> uploads(each).stream())
                 .filter(each ->
                         each.identity().hidesName() || !each.anonymousKey().isEmpty())
@@ -159,23 +160,23 @@ public final class Imports {
     }
 
     /** Applies the exercises that the teacher has named for a download to the earlier downloads of the same assignment too. */
-    private Import reassign(Import next, Term term) {
+    private Import shareScopeWithSameAssignment(Import next, Term term) {
         List<Import> earlier = ofSameAssignment(uploads(next), participants(next));
         List<String> before = earlier.stream()
-                .flatMap(each -> everNamed(each, term))
+                .flatMap(each -> exercisesEverNamed(each, term))
                 .distinct()
                 .sorted()
                 .toList();
-        Scope scope = next.scope().after(before, term);
+        Scope scope = next.scope().mergedWithPrevious(before, term);
         all.replaceAll(each -> earlier.contains(each) ? each.with(scope) : each);
         return next.with(scope);
     }
 
-    private Stream<String> everNamed(Import download, Term term) {
+    private Stream<String> exercisesEverNamed(Import download, Term term) {
         boolean countsForAll = download.scope().exercises().isEmpty() && term.equals(Term.NONE);
         return countsForAll
                 ? uploads(download).stream().flatMap(each -> each.texts().keySet().stream())
-                : Stream.concat(download.scope().in(term).stream(), download.scope().earlier().stream());
+                : Stream.concat(download.scope().exercisesIn(term).stream(), download.scope().earlier().stream());
     }
 
     /**
@@ -185,14 +186,16 @@ public final class Imports {
      * @param participants Moodle's participant numbers in the download's worksheets. They differ between assignments, unlike a group's id.
      */
     public List<Import> ofSameAssignment(List<Submitted> uploads, Set<String> participants) {
-        Set<String> own = fingerprints(uploads);
-        return counting().stream()
+        Set<String> ownFingerprints = fingerprints(uploads);
+        return active().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
                 .filter(each -> {
-                    Set<String> theirs = fingerprints(uploads(each));
-                    long shared = theirs.stream().filter(own::contains).count();
-                    return own.equals(theirs)
-                            || (2 * shared > Math.min(own.size(), theirs.size())
+                    Set<String> otherFingerprints = fingerprints(uploads(each));
+                    long shared = otherFingerprints.stream()
+                            .filter(ownFingerprints::contains)
+                            .count();
+                    return ownFingerprints.equals(otherFingerprints)
+                            || (2 * shared > Math.min(ownFingerprints.size(), otherFingerprints.size())
                                     && mayBeSame(participants, participants(each)));
                 })
                 .toList();
@@ -223,7 +226,7 @@ public final class Imports {
             case WORKSHEET -> areMostlySame(participants(earlier), participants(next));
             case FOLDER, CLASSROOM ->
                 isOfSameFolder(earlier, next, term)
-                        && onlyIn(earlier, next, term).isEmpty();
+                        && learnersWithWorkOnlyIn(earlier, next, term).isEmpty();
             case EARLIER_RELEASE -> false;
         };
     }
@@ -236,10 +239,10 @@ public final class Imports {
 
     /** Whether the later import was read from the same paths, for at least the same exercises. */
     public boolean isOfSameFolder(Import earlier, Import later, Term term) {
-        List<String> exercises = later.scope().in(term);
+        List<String> exercises = later.scope().exercisesIn(term);
         boolean hasAllExercises = exercises.isEmpty()
                 || (!earlier.scope().exercises().isEmpty()
-                        && exercises.containsAll(earlier.scope().in(term)));
+                        && exercises.containsAll(earlier.scope().exercisesIn(term)));
         return earlier.paths().equals(later.paths()) && hasAllExercises;
     }
 
@@ -247,10 +250,10 @@ public final class Imports {
      * The learners of the earlier import whom the later import lacks, or for whom it lacks an answer. Their earlier work still counts,
      * because a folder may be reused.
      */
-    public List<String> onlyIn(Import earlier, Import later, Term term) {
+    public List<String> learnersWithWorkOnlyIn(Import earlier, Import later, Term term) {
         Map<String, Submitted> present =
                 uploads(later).stream().collect(Collectors.toMap(Submitted::key, each -> each));
-        List<String> named = earlier.scope().in(term);
+        List<String> named = earlier.scope().exercisesIn(term);
         Predicate<String> counts = exercise -> named.isEmpty() || named.contains(exercise);
         return uploads(earlier).stream()
                 .filter(old -> {

@@ -24,17 +24,17 @@ final class MoodleClass {
     private final Imports imports;
     private final Scopes scopes;
     private final Participants participants;
-    private final Map<WeekKey, MoodleWeek> weeks = new LinkedHashMap<>();
+    private final Map<AssignmentKey, MoodleAssignment> assignments = new LinkedHashMap<>();
     private final Map<List<String>, Map<String, List<MoodleRow>>> groups = new HashMap<>();
     private final Map<WorksheetFile, Map<String, MoodleRow>> rows = new HashMap<>();
 
     /** The number in an upload's name is a participant's or a group's, so individual and group assignments are kept apart. */
-    private record WeekKey(List<String> exercises, boolean hasGroups) {}
+    private record AssignmentKey(List<String> exercises, boolean hasGroups) {}
 
     MoodleClass(Scopes scopes, Optional<Roster> roster) {
         this.scopes = scopes;
         imports = scopes.imports();
-        List<Import> newestFirst = imports.counting().stream()
+        List<Import> newestFirst = imports.active().stream()
                 .filter(each -> !each.worksheets().isEmpty())
                 .sorted(Comparator.comparing(
                                 (Import each) -> latestTime(each.worksheets().get(0)))
@@ -45,7 +45,7 @@ final class MoodleClass {
         for (Import each : newestFirst) {
             WorksheetFile file = each.worksheets().get(0);
             worksheets.add(imports.worksheet(file));
-            rows(file).forEach(week(each).rows()::putIfAbsent);
+            rows(file).forEach(assignmentOf(each).rows()::putIfAbsent);
         }
         participants = new Participants(
                 roster,
@@ -57,18 +57,19 @@ final class MoodleClass {
     }
 
     /** The Moodle assignment that the import belongs to. The first import for which this is called provides the assignment's worksheet. */
-    MoodleWeek week(Import source) {
-        List<String> exercises = scopes.named(source);
+    MoodleAssignment assignmentOf(Import source) {
+        List<String> exercises = scopes.namedExercises(source);
         Optional<Roster> worksheet = source.worksheets().stream().findFirst().map(imports::worksheet);
-        boolean hasGroups =
-                worksheet.map(Roster::hasGroups).orElseGet(() -> weeks.containsKey(new WeekKey(exercises, true)));
-        return weeks.computeIfAbsent(
-                new WeekKey(exercises, hasGroups),
-                any -> new MoodleWeek(exercises, worksheet, new LinkedHashMap<>(), new TreeMap<>()));
+        boolean hasGroups = worksheet
+                .map(Roster::hasGroups)
+                .orElseGet(() -> assignments.containsKey(new AssignmentKey(exercises, true)));
+        return assignments.computeIfAbsent(
+                new AssignmentKey(exercises, hasGroups),
+                any -> new MoodleAssignment(exercises, worksheet, new LinkedHashMap<>(), new TreeMap<>()));
     }
 
-    List<MoodleWeek> weeks() {
-        return List.copyOf(weeks.values());
+    List<MoodleAssignment> assignments() {
+        return List.copyOf(assignments.values());
     }
 
     Participants participants() {
@@ -77,11 +78,11 @@ final class MoodleClass {
 
     private Map<String, MoodleRow> rows(WorksheetFile file) {
         return rows.computeIfAbsent(file, any -> {
-            Map<String, MoodleRow> own = new LinkedHashMap<>();
+            Map<String, MoodleRow> participantRows = new LinkedHashMap<>();
             imports.worksheet(file)
                     .students()
-                    .forEach(each -> own.put(each.participant(), MoodleRow.of(each, file.saved())));
-            return own;
+                    .forEach(each -> participantRows.put(each.participant(), MoodleRow.of(each, file.saved())));
+            return participantRows;
         });
     }
 
@@ -97,7 +98,7 @@ final class MoodleClass {
     boolean isOfAGroup(Submitted upload, Import source) {
         return source.kind() == Import.Kind.DOWNLOAD
                 && upload.identity().site() == Identity.Site.MOODLE
-                && week(source).hasGroups();
+                && assignmentOf(source).hasGroups();
     }
 
     /** The upload's author, or one author for each member of its group. */
@@ -115,31 +116,31 @@ final class MoodleClass {
                             || !Collections.disjoint(Spelling.parts(each.name()), Spelling.parts(identity.name())));
             return List.of(Authorship.of(source, upload, upload.key(), student));
         }
-        MoodleWeek week = week(source);
-        List<MoodleRow> own = week.hasGroups()
-                ? members(week).getOrDefault(Student.groupOf(identity.name()), List.of())
-                : Stream.ofNullable(week.rows().get(identity.id())).toList();
-        if (own.isEmpty()) {
+        MoodleAssignment assignment = assignmentOf(source);
+        List<MoodleRow> participantRows = assignment.hasGroups()
+                ? members(assignment).getOrDefault(Student.groupOf(identity.name()), List.of())
+                : Stream.ofNullable(assignment.rows().get(identity.id())).toList();
+        if (participantRows.isEmpty()) {
             return List.of(Authorship.of(source, upload, key(upload), Optional.empty()));
         }
-        return own.stream()
-                .map(row -> author(week.hasGroups() ? key(row) : key(upload), row, upload, source))
+        return participantRows.stream()
+                .map(row -> author(assignment.hasGroups() ? key(row) : key(upload), row, upload, source))
                 .toList();
     }
 
-    private Map<String, List<MoodleRow>> members(MoodleWeek week) {
+    private Map<String, List<MoodleRow>> members(MoodleAssignment assignment) {
         return groups.computeIfAbsent(
-                week.exercises(),
-                any -> week.rows().values().stream()
+                assignment.exercises(),
+                any -> assignment.rows().values().stream()
                         .collect(Collectors.groupingBy(row -> row.cells().group())));
     }
 
     private Authorship author(String key, MoodleRow newest, Submitted upload, Import source) {
         String participant = newest.cells().participant();
-        List<MoodleRow> given = source.worksheets().stream()
+        List<MoodleRow> importedRows = source.worksheets().stream()
                 .flatMap(file -> Stream.ofNullable(rows(file).get(participant)))
                 .toList();
-        List<MoodleRow> relevantRows = given.isEmpty() ? List.of(newest) : given;
+        List<MoodleRow> relevantRows = importedRows.isEmpty() ? List.of(newest) : importedRows;
         return new Authorship(
                 source,
                 upload,

@@ -15,24 +15,27 @@ import quorumbook.repl.grading.term.Term;
  */
 public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
     public static Scope of(List<String> exercises, Term term) {
-        List<Assignment> touched = term.with(exercises);
-        boolean areWhole = touched.stream().allMatch(each -> exercises.containsAll(each.exercises()));
+        List<Assignment> affectedAssignments = term.with(exercises);
+        boolean coversWholeAssignments =
+                affectedAssignments.stream().allMatch(each -> exercises.containsAll(each.exercises()));
         return new Scope(
-                areWhole ? touched.stream().map(Assignment::name).toList() : List.of(),
+                coversWholeAssignments
+                        ? affectedAssignments.stream().map(Assignment::name).toList()
+                        : List.of(),
                 exercises.stream().distinct().sorted().toList(),
                 List.of());
     }
 
     /** The named exercises, sorted. If an assignment was renamed, these are the exercises that it had at the time of the import. */
-    public List<String> in(Term term) {
-        List<Assignment> named = term.assignments().stream()
+    public List<String> exercisesIn(Term term) {
+        List<Assignment> namedAssignments = term.assignments().stream()
                 .filter(each -> assignments.contains(each.name()))
                 .toList();
-        if (named.isEmpty() || named.size() < assignments.size()) {
+        if (namedAssignments.isEmpty() || namedAssignments.size() < assignments.size()) {
             return exercises;
         }
         return Stream.concat(
-                        named.stream().flatMap(each -> each.exercises().stream()),
+                        namedAssignments.stream().flatMap(each -> each.exercises().stream()),
                         exercises.stream().filter(id -> term.with(id).isEmpty()))
                 .sorted()
                 .toList();
@@ -43,15 +46,15 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
      *
      * @param before the exercises that the download was graded for until now
      */
-    Scope after(List<String> before, Term term) {
+    Scope mergedWithPrevious(List<String> before, Term term) {
         List<String> others =
                 before.stream().filter(id -> !exercises.contains(id)).toList();
         if (term.equals(Term.NONE)) {
             return exercises.isEmpty() ? this : new Scope(assignments, exercises, others);
         }
-        List<Assignment> named = term.with(exercises);
-        Stream<String> kept =
-                others.stream().filter(id -> named.isEmpty() || named.containsAll(term.with(List.of(id))));
-        return of(Stream.concat(exercises.stream(), kept).toList(), term);
+        List<Assignment> namedAssignments = term.with(exercises);
+        Stream<String> keptExercises = others.stream()
+                .filter(id -> namedAssignments.isEmpty() || namedAssignments.containsAll(term.with(List.of(id))));
+        return of(Stream.concat(exercises.stream(), keptExercises).toList(), term);
     }
 }

@@ -19,15 +19,15 @@ import quorumbook.repl.grading.term.Term;
  */
 public record Scopes(Imports imports, Term term, List<String> course) {
     /** The exercises that the teacher named for the import. A lone Moodle worksheet uses the download that has the same participants. */
-    public List<String> named(Import source) {
+    public List<String> namedExercises(Import source) {
         Import owner = source.kind() == Kind.WORKSHEET
                 ? downloadOf(imports.participants(source)).orElse(source)
                 : source;
-        return owner.scope().in(term);
+        return owner.scope().exercisesIn(term);
     }
 
     public Optional<Import> downloadOf(Set<String> participants) {
-        return imports.counting().stream()
+        return imports.active().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
                 // Prefer downloads that have a worksheet, because the numbers in a download itself may be ids of
                 // groups.
@@ -45,8 +45,8 @@ public record Scopes(Imports imports, Term term, List<String> course) {
      * The exercises for which the import is graded. If there are assignments, a download with no named exercise is graded for nothing,
      * because it has copies of earlier weeks' work.
      */
-    public List<String> counted(Import source) {
-        List<String> named = source.scope().in(term);
+    public List<String> gradedExercises(Import source) {
+        List<String> named = source.scope().exercisesIn(term);
         return switch (source.kind()) {
             case WORKSHEET -> List.of();
             case FOLDER, CLASSROOM -> named.isEmpty() ? course : named;
@@ -69,9 +69,9 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     /** Whether a download of mostly the same learners (so not of another class section) was imported for that exercise. */
     private boolean hasOwnDownload(String exercise, Import source) {
         Set<String> keys = imports.uploads(source).stream().map(Submitted::key).collect(Collectors.toSet());
-        long shared = imports.counting().stream()
-                .filter(each ->
-                        each.kind() == Kind.DOWNLOAD && each.scope().in(term).contains(exercise))
+        long shared = imports.active().stream()
+                .filter(each -> each.kind() == Kind.DOWNLOAD
+                        && each.scope().exercisesIn(term).contains(exercise))
                 .flatMap(each -> imports.uploads(each).stream().map(Submitted::key))
                 .distinct()
                 .filter(keys::contains)
@@ -80,10 +80,11 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     }
 
     /** All exercises that the teacher has named for any import. They stay in the report even if no learner has handed them in. */
-    public List<String> everNamed() {
-        return imports.counting().stream()
+    public List<String> allNamedExercises() {
+        return imports.active().stream()
                 .filter(each -> !each.scope().exercises().isEmpty())
-                .flatMap(each -> (each.kind() == Kind.EARLIER_RELEASE ? named(each) : counted(each)).stream())
+                .flatMap(each ->
+                        (each.kind() == Kind.EARLIER_RELEASE ? namedExercises(each) : gradedExercises(each)).stream())
                 .distinct()
                 .toList();
     }

@@ -33,18 +33,18 @@ public record Submitted(
     public record Version(String exercise, String sha256, Arrival arrival) {}
 
     /**
-     * @param named the submission as read for the exercises that the command has named; this reading decides about ambiguous files
-     * @param whole the submission as read for all exercises
+     * @param forNamedExercises the submission as read for the exercises that the command has named; this reading decides about ambiguous files
+     * @param forAllExercises the submission as read for all exercises
      * @param texts receives each text under its SHA-256
      */
-    static Submitted of(Intake named, Optional<Intake> whole, Map<String, String> texts) {
-        Map<String, Handed> handed = new TreeMap<>();
-        whole.ifPresent(each -> handed.putAll(each.exercises()));
-        handed.values().removeIf(each -> !(each instanceof Handed.Text));
-        handed.putAll(named.exercises());
+    static Submitted of(Intake forNamedExercises, Optional<Intake> forAllExercises, Map<String, String> texts) {
+        Map<String, Handed> filesByExercise = new TreeMap<>();
+        forAllExercises.ifPresent(each -> filesByExercise.putAll(each.exercises()));
+        filesByExercise.values().removeIf(each -> !(each instanceof Handed.Text));
+        filesByExercise.putAll(forNamedExercises.exercises());
         Map<String, String> latest = new TreeMap<>();
         Map<String, Problem> problems = new TreeMap<>();
-        handed.forEach((exercise, each) -> {
+        filesByExercise.forEach((exercise, each) -> {
             if (each instanceof Handed.Text text) {
                 latest.put(exercise, text.sha256());
                 texts.put(text.sha256(), text.text());
@@ -53,23 +53,31 @@ public record Submitted(
             }
         });
         List<Version> versions = new ArrayList<>();
-        for (Revision each : whole.orElse(named).revisions()) {
+        for (Revision each : forAllExercises.orElse(forNamedExercises).revisions()) {
             versions.add(new Version(each.exercise(), each.text().sha256(), each.arrival()));
             texts.put(each.text().sha256(), each.text().text());
         }
         return new Submitted(
-                named.learner(), "", named.identity(), named.upload(), latest, problems, versions, named.remarks());
+                forNamedExercises.learner(),
+                "",
+                forNamedExercises.identity(),
+                forNamedExercises.upload(),
+                latest,
+                problems,
+                versions,
+                forNamedExercises.remarks());
     }
 
     /** The exercise's versions, with the latest text appended unless it is among them. */
     List<Version> versionsOf(String exercise) {
-        List<Version> own = new ArrayList<>(versions);
-        own.removeIf(each -> !each.exercise().equals(exercise));
+        List<Version> exerciseVersions = new ArrayList<>(versions);
+        exerciseVersions.removeIf(each -> !each.exercise().equals(exercise));
         String latest = texts.get(exercise);
-        if (latest != null && own.stream().noneMatch(each -> each.sha256().equals(latest))) {
-            own.add(new Version(exercise, latest, upload.arrival()));
+        if (latest != null
+                && exerciseVersions.stream().noneMatch(each -> each.sha256().equals(latest))) {
+            exerciseVersions.add(new Version(exercise, latest, upload.arrival()));
         }
-        return own;
+        return exerciseVersions;
     }
 
     /** Identifies this upload across downloads, even if the site changes the name of its author. */

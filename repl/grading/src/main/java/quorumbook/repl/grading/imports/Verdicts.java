@@ -20,7 +20,7 @@ public final class Verdicts {
     private final Results results;
     private final long seed;
     /** Stored results without a submitted text, from earlier releases. They are reused, so that they keep their ids and times. */
-    private final Map<List<String>, AttemptResult> unjudged = new HashMap<>();
+    private final Map<List<String>, AttemptResult> resultsWithoutText = new HashMap<>();
 
     private final Map<String, AttemptResult> latestOfExercise = new HashMap<>();
 
@@ -33,14 +33,14 @@ public final class Verdicts {
             latestOfExercise.merge(
                     each.exercise(), each, BinaryOperator.maxBy(Comparator.comparing(AttemptResult::gradedAt)));
             if (each.submitted().isEmpty()) {
-                unjudged.put(
+                resultsWithoutText.put(
                         List.of(each.learner(), each.exercise(), each.trouble().orElse("")), each);
             }
         }
     }
 
     public static Optional<AttemptResult> stored(HandIn text, Store store) {
-        return store.judged(text.receiptKey(), text.exercise(), text.submitted());
+        return store.judged(text.receiptKey(), text.exercise(), text.textSha256());
     }
 
     /** The hand-in's result, under the learner's key. Empty for an exercise that has no result and is not in this course. */
@@ -48,7 +48,7 @@ public final class Verdicts {
         Problem problem = handIn.problem().orElse(Problem.NOT_GRADED);
         return stored(handIn, store)
                 .or(() -> Optional.ofNullable(
-                        unjudged.get(List.of(handIn.receiptKey(), handIn.exercise(), problem.reason()))))
+                        resultsWithoutText.get(List.of(handIn.receiptKey(), handIn.exercise(), problem.reason()))))
                 .map(result -> result.of(handIn.learner()))
                 .or(() -> withoutRun(handIn, problem));
     }

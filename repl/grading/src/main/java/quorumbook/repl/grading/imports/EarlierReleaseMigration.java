@@ -28,10 +28,10 @@ import quorumbook.repl.grading.term.Term;
  * and so does each exercise that the teacher named outside an assignment, so that the teacher can withdraw one week whose points were
  * wrong. The old files are not changed.
  */
-public final class EarlierRelease {
+public final class EarlierReleaseMigration {
     private static final StateFile<HandInsFile> HAND_INS = new StateFile<>("hand-ins.json", HandInsFile.class);
 
-    private final Path out;
+    private final Path gradesFolder;
     private final Store store;
 
     /** @param term whether any grading run used a file with assignments and deadlines */
@@ -44,24 +44,24 @@ public final class EarlierRelease {
         }
     }
 
-    public EarlierRelease(Path out, Store store) {
-        this.out = out;
+    public EarlierReleaseMigration(Path gradesFolder, Store store) {
+        this.gradesFolder = gradesFolder;
         this.store = store;
     }
 
-    public static boolean hadTerm(Path out) {
-        return HAND_INS.read(out).filter(HandInsFile::term).isPresent();
+    public static boolean hadTerm(Path gradesFolder) {
+        return HAND_INS.read(gradesFolder).filter(HandInsFile::term).isPresent();
     }
 
     public void addTo(Imports imports, Term term) throws IOException {
-        Map<List<String>, List<StoredHandIn>> handIns = HAND_INS.read(out).stream()
+        Map<List<String>, List<StoredHandIn>> handIns = HAND_INS.read(gradesFolder).stream()
                 .flatMap(each -> each.handIns().stream())
                 .collect(Collectors.groupingBy(each -> List.of(each.learner(), each.exercise())));
         Function<AttemptResult, List<StoredHandIn>> history =
                 result -> handIns.getOrDefault(List.of(result.learner(), result.exercise()), List.of());
-        Path assigned = out.resolve("assigned.txt");
-        List<String> named = Files.exists(assigned)
-                ? new String(StoredFile.bytes(assigned), StandardCharsets.UTF_8)
+        Path assignedFile = gradesFolder.resolve("assigned.txt");
+        List<String> namedExercises = Files.exists(assignedFile)
+                ? new String(StoredFile.bytes(assignedFile), StandardCharsets.UTF_8)
                         .lines()
                         .map(String::strip)
                         .toList()
@@ -72,25 +72,25 @@ public final class EarlierRelease {
                 .collect(Collectors.groupingBy(
                         result -> term.with(result.exercise())
                                 .map(Assignment::name)
-                                .orElse(named.contains(result.exercise()) ? result.exercise() : ""),
+                                .orElse(namedExercises.contains(result.exercise()) ? result.exercise() : ""),
                         TreeMap::new,
                         Collectors.toList()));
         for (List<AttemptResult> results : byAssignment.values()) {
             List<String> exercises = results.stream()
                     .map(AttemptResult::exercise)
-                    .filter(named::contains)
+                    .filter(namedExercises::contains)
                     .toList();
             imports.add(read(results, history), Scope.of(exercises, Term.NONE), List.of(), term);
         }
     }
 
-    private Imports.Reading read(List<AttemptResult> latest, Function<AttemptResult, List<StoredHandIn>> history)
-            throws IOException {
-        Learners learners = Learners.in(out);
+    private Imports.ReadSubmissions read(
+            List<AttemptResult> latest, Function<AttemptResult, List<StoredHandIn>> history) throws IOException {
+        Learners learners = Learners.in(gradesFolder);
         Map<String, Submitted> uploads = new TreeMap<>();
         Map<String, String> texts = new HashMap<>();
         for (AttemptResult result : latest) {
-            Submitted own = uploads.computeIfAbsent(
+            Submitted upload = uploads.computeIfAbsent(
                     result.learner(),
                     key -> new Submitted(
                             key,
@@ -103,17 +103,18 @@ public final class EarlierRelease {
                             List.of()));
             for (StoredHandIn each : history.apply(result)) {
                 if (!each.isCopy() && addText(result, each.submitted(), texts)) {
-                    own.versions().add(new Version(each.exercise(), each.submitted(), each.arrival()));
+                    upload.versions().add(new Version(each.exercise(), each.submitted(), each.arrival()));
                 }
             }
             if (addText(result, result.submitted(), texts)) {
-                own.texts().put(result.exercise(), result.submitted());
+                upload.texts().put(result.exercise(), result.submitted());
             } else {
                 String reason = result.trouble().orElse(AttemptResult.NOT_GRADED_YET);
-                own.problems().put(result.exercise(), new Problem(reason, result.blame(), !result.nothingHandedIn()));
+                upload.problems()
+                        .put(result.exercise(), new Problem(reason, result.blame(), !result.nothingHandedIn()));
             }
         }
-        return new Imports.Reading(
+        return new Imports.ReadSubmissions(
                 Import.Kind.EARLIER_RELEASE, List.of(), List.copyOf(uploads.values()), texts, List.of());
     }
 

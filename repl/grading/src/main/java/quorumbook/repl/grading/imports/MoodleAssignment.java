@@ -17,13 +17,13 @@ import quorumbook.repl.grading.roster.Roster;
  * @param recipients maps the number in each upload's name to the keys of the learners who receive a feedback file with that number. The
  *     number is a participant's number or a group's id, and empty for the default group.
  */
-public record MoodleWeek(
+public record MoodleAssignment(
         List<String> exercises,
         Optional<Roster> worksheet,
         Map<String, MoodleRow> rows,
         Map<String, Set<String>> recipients) {
     /** The modification time of the newest worksheet's file. */
-    public Instant saved() {
+    public Instant worksheetSavedAt() {
         return rows.values().stream().map(MoodleRow::saved).findFirst().orElse(Instant.MIN);
     }
 
