@@ -95,7 +95,7 @@ public record GradeClass(
         }
         Learners stored =
                 input.learners().withStudents(Learners.in(request.out()).students());
-        return People.of(work.learners(stored).and(new Learners(withoutWork, Map.of())), keys, roster);
+        return People.of(work.learners(stored).mergedWith(new Learners(withoutWork, Map.of())), keys, roster);
     }
 
     private void grantExtensions(MoodleAssignment moodleAssignment) {

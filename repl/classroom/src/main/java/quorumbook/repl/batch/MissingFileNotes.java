@@ -19,8 +19,8 @@ final class MissingFileNotes {
         if (!areAllFromThisSubmission || results.stream().noneMatch(MissingFileNotes::hasNoText)) {
             return results;
         }
-        Sentence arrived =
-                receivedFilesNote(Intakes.fileNames(request.submissions().get(0), Intakes.knownIn(request.content())));
+        Sentence arrived = receivedFilesNote(
+                Intakes.fileNames(request.submissions().get(0), Intakes.knownExercisesIn(request.content())));
         return results.stream()
                 .map(each -> hasNoText(each)
                         ? each.with(

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Arrival;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.roster.Spelling;
@@ -131,7 +131,8 @@ record SiteDownload(Path path, List<Intake> uploads, Map<Path, Roster> worksheet
     }
 
     private static boolean hasWorkFor(Assignment assignment, Intake upload) {
-        return assignment.exercises().stream().anyMatch(id -> upload.exercises().get(id) instanceof Handed.Text);
+        return assignment.exercises().stream()
+                .anyMatch(id -> upload.exercises().get(id) instanceof SubmittedAnswer.Text);
     }
 
     private static Optional<Assignment> onlyMatch(List<Assignment> all, Predicate<Assignment> test) {

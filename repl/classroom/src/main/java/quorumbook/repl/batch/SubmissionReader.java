@@ -173,8 +173,9 @@ final class SubmissionReader {
                     + ". Give a folder that holds a folder or a zip of each learner, or such submissions.");
         }
         List<Intake> selectedWork = request.gradescope()
-                .map(metadata ->
-                        found.learners().stream().map(metadata::describe).toList())
+                .map(metadata -> found.learners().stream()
+                        .map(metadata::addAuthorAndTime)
+                        .toList())
                 .orElse(found.learners());
         List<Intake> workForAllExercises = exercises.isEmpty()
                 ? selectedWork
@@ -186,7 +187,7 @@ final class SubmissionReader {
                     ClassRecords.read(root, folder -> key(folder, found, knownLearners), folderRemarks::add);
             selectedWork = records.withClassData(selectedWork);
             workForAllExercises = records.withClassData(workForAllExercises);
-            learners = learners.and(records.learners());
+            learners = learners.mergedWith(records.learners());
             classes.add(records);
             records.rows().stream()
                     .filter(row -> row.removed() && !records.keys(row).isEmpty())
@@ -228,9 +229,9 @@ final class SubmissionReader {
         List<String> wanted = request.content().exerciseIds().stream()
                 .filter(id -> exercises.isEmpty() || exercises.contains(id))
                 .toList();
-        List<String> knownExercises = Intakes.knownIn(request.content());
+        List<String> knownExercises = Intakes.knownExercisesIn(request.content());
         return request.isOneSubmissionPerPath()
-                ? Intakes.ofOneEach(paths, wanted, knownExercises, knownLearners)
+                ? Intakes.ofSingleSubmissions(paths, wanted, knownExercises, knownLearners)
                 : Intakes.of(paths, wanted, knownExercises, knownLearners);
     }
 

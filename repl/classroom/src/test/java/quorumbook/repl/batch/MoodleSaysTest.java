@@ -15,10 +15,10 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.KnownLearners;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.testing.Checkout;
 
@@ -302,9 +302,9 @@ class MoodleSaysTest extends WeeklyClass {
                 .learners();
 
         assertThat(found.get(0).exercises().values())
-                .extracting(each -> ((Handed.Text) each).text())
+                .extracting(each -> ((SubmittedAnswer.Text) each).text())
                 .containsExactly("// zookeeper/tree\nif (a < b) {\n  go(\"é\");\n}\n", "// zookeeper/acl\nzk ls /\n");
-        assertThat(found.get(1).needsAPerson()).isTrue();
+        assertThat(found.get(1).hasUngradableAnswer()).isTrue();
     }
 
     @Test

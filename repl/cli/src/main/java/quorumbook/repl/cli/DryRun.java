@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import quorumbook.repl.batch.GradeRun;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -37,10 +37,10 @@ final class DryRun {
         });
         long answers = intakes.learners().stream()
                 .flatMap(each -> each.exercises().values().stream())
-                .filter(Handed.Text.class::isInstance)
+                .filter(SubmittedAnswer.Text.class::isInstance)
                 .count();
         long unreadable =
-                intakes.learners().stream().filter(Intake::needsAPerson).count();
+                intakes.learners().stream().filter(Intake::hasUngradableAnswer).count();
         String counts = "Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
                 .formatted(intakes.learners().size(), answers, unreadable);
         page.gap().line(Span.plain(counts)).line(Span.faint("Nothing was run or written."));
@@ -51,10 +51,10 @@ final class DryRun {
 
     private static String describeAnswers(Intake intake) {
         List<String> readable = intake.exercises().entrySet().stream()
-                .filter(each -> each.getValue() instanceof Handed.Text)
+                .filter(each -> each.getValue() instanceof SubmittedAnswer.Text)
                 .map(Map.Entry::getKey)
                 .toList();
         String answers = readable.isEmpty() ? "no answer" : String.join(", ", readable);
-        return intake.needsAPerson() ? answers + "; something cannot be read" : answers;
+        return intake.hasUngradableAnswer() ? answers + "; something cannot be read" : answers;
     }
 }

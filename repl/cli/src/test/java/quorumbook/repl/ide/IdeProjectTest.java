@@ -25,9 +25,9 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.KnownLearners;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.input.JavaSources;
 import quorumbook.repl.input.SolutionFiles;
 
@@ -73,15 +73,16 @@ class IdeProjectTest {
         }
     }
 
-    private Map<String, Handed> handedIn() {
-        return Intakes.ofOneEach(List.of(folder), EXERCISES, Intakes.knownIn(BOOK), KnownLearners.NONE)
+    private Map<String, SubmittedAnswer> handedIn() {
+        return Intakes.ofSingleSubmissions(
+                        List.of(folder), EXERCISES, Intakes.knownExercisesIn(BOOK), KnownLearners.NONE)
                 .learners()
                 .get(0)
                 .exercises();
     }
 
-    private static Handed text(String submission) {
-        return new Handed.Text(submission, Sha256.of(submission));
+    private static SubmittedAnswer text(String submission) {
+        return new SubmittedAnswer.Text(submission, Sha256.of(submission));
     }
 
     private static void change(Path file, String from, String to) throws IOException {
@@ -236,7 +237,7 @@ class IdeProjectTest {
 
         assertThat(handedIn())
                 .containsOnlyKeys(EXERCISES)
-                .allSatisfy((exercise, handed) -> assertThat(((Handed.Text) handed).text())
+                .allSatisfy((exercise, handed) -> assertThat(((SubmittedAnswer.Text) handed).text())
                         .contains("quorumbook lab " + BOOK.firstStage(LessonId.of(exercise)) + " "));
     }
 
@@ -290,6 +291,7 @@ class IdeProjectTest {
         assertThat(JavaSources.of(submission).orElseThrow().typeNames())
                 .containsExactly("LockSolution", "Lock", "Configuration", "Named");
         assertThat(handedIn())
-                .containsExactly(Map.entry("zookeeper/lock", new Handed.Text(submission, Sha256.of(submission))));
+                .containsExactly(
+                        Map.entry("zookeeper/lock", new SubmittedAnswer.Text(submission, Sha256.of(submission))));
     }
 }

@@ -59,6 +59,6 @@ final class AuthorKeys {
                 .entrySet()
                 .removeIf(each -> !each.getValue().site().isCourseSite()
                         && stored.identity(each.getKey()).site() == Identity.Site.CLASSROOM);
-        return stored.and(new Learners(identitiesToAdd, mainKeys));
+        return stored.mergedWith(new Learners(identitiesToAdd, mainKeys));
     }
 }

@@ -1,7 +1,7 @@
 package quorumbook.repl.grading.imports;
 
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.grading.intake.Handed;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 
@@ -17,11 +17,12 @@ public record Problem(String reason, Blame blame, boolean replacesEarlierWork) {
     public static final Problem DRAFT =
             new Problem(Texts.of("Moodle has this work as a draft, which was not submitted"), Blame.NOBODY, false);
 
-    static Problem of(Handed handed) {
-        if (handed instanceof Handed.Unopened) {
+    static Problem of(SubmittedAnswer handed) {
+        if (handed instanceof SubmittedAnswer.Unopened) {
             return new Problem(
                     Texts.of("nothing was handed in that can be opened: {0}", handed.why()), Blame.NOBODY, false);
         }
-        return new Problem(handed.why(), handed instanceof Handed.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY, true);
+        return new Problem(
+                handed.why(), handed instanceof SubmittedAnswer.Unread ? Blame.INFRASTRUCTURE : Blame.NOBODY, true);
     }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import quorumbook.repl.grading.intake.Arrival;
-import quorumbook.repl.grading.intake.Handed;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Revision;
 import quorumbook.repl.grading.intake.SiteUpload;
+import quorumbook.repl.grading.intake.SubmittedAnswer;
 
 /**
  * One learner's or group's upload in an import. It has the answers to every exercise, even to those that the import is not graded for.
@@ -38,14 +38,14 @@ public record Submitted(
      * @param texts receives each text under its SHA-256
      */
     static Submitted of(Intake forNamedExercises, Optional<Intake> forAllExercises, Map<String, String> texts) {
-        Map<String, Handed> filesByExercise = new TreeMap<>();
+        Map<String, SubmittedAnswer> filesByExercise = new TreeMap<>();
         forAllExercises.ifPresent(each -> filesByExercise.putAll(each.exercises()));
-        filesByExercise.values().removeIf(each -> !(each instanceof Handed.Text));
+        filesByExercise.values().removeIf(each -> !(each instanceof SubmittedAnswer.Text));
         filesByExercise.putAll(forNamedExercises.exercises());
         Map<String, String> latest = new TreeMap<>();
         Map<String, Problem> problems = new TreeMap<>();
         filesByExercise.forEach((exercise, each) -> {
-            if (each instanceof Handed.Text text) {
+            if (each instanceof SubmittedAnswer.Text text) {
                 latest.put(exercise, text.sha256());
                 texts.put(text.sha256(), text.text());
             } else {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.grading.intake.Inventory.Found;
+import quorumbook.repl.grading.intake.Inventory.CandidateFile;
 
 /**
  * Chooses the file that answers each exercise from an {@link Inventory}, and lists its assumptions as remarks for the teacher. The rule is
@@ -24,11 +24,11 @@ final class AnswerChooser {
     private final Inventory inventory;
     private final Collection<String> exercises;
     private final List<String> remarks = new ArrayList<>();
-    private final Map<String, Handed> handed = new LinkedHashMap<>();
+    private final Map<String, SubmittedAnswer> answers = new LinkedHashMap<>();
 
     /** How well a file's name and folder match an exercise, from best to worst. A track is the first part of an exercise's id. */
     private enum Rank {
-        IN_ITS_TRACK,
+        IN_TRACK_FOLDER,
         EXACT_NAME,
         WHOLE_PROJECT,
         NEAR_NAME,
@@ -40,37 +40,37 @@ final class AnswerChooser {
         this.exercises = exercises;
         remarks.addAll(inventory.remarks());
         for (String exercise : exercises) {
-            choose(exercise).ifPresent(each -> handed.put(exercise, each));
+            choose(exercise).ifPresent(each -> answers.put(exercise, each));
         }
-        Stream.concat(inventory.obstacles().stream(), handed.values().stream())
-                .map(Handed::why)
+        Stream.concat(inventory.obstacles().stream(), answers.values().stream())
+                .map(SubmittedAnswer::why)
                 .filter(why -> !why.isEmpty())
                 .distinct()
                 .forEach(remarks::add);
-        if (handed.isEmpty()
+        if (answers.isEmpty()
                 && inventory.files().stream()
                         .allMatch(file -> file.name().exercise().isEmpty())) {
             remarks.add(
                     inventory.hasUntouchedStarters()
                             ? "Nothing was handed in: no class of the IDE project was changed."
                             : "Nothing was handed in: it has no .jsh or .java file.");
-        } else if (!unnamed().isEmpty()
-                && handed.values().stream().allMatch(Handed.Text.class::isInstance)
+        } else if (!unmatchedFiles().isEmpty()
+                && answers.values().stream().allMatch(SubmittedAnswer.Text.class::isInstance)
                 && !inventory.exercises().isEmpty()) {
-            remarks.add(Texts.of("Not graded, because no exercise has that name: {0}.", names(unnamed())));
+            remarks.add(Texts.of("Not graded, because no exercise has that name: {0}.", names(unmatchedFiles())));
         }
     }
 
-    Map<String, Handed> handed() {
-        return handed;
+    Map<String, SubmittedAnswer> answers() {
+        return answers;
     }
 
     List<String> remarks() {
         return remarks;
     }
 
-    private Optional<Handed> choose(String exercise) {
-        List<Found> candidates = inventory.files().stream()
+    private Optional<SubmittedAnswer> choose(String exercise) {
+        List<CandidateFile> candidates = inventory.files().stream()
                 .filter(file -> file.name().answers(exercise))
                 .toList();
         if (!candidates.isEmpty()) {
@@ -78,34 +78,35 @@ final class AnswerChooser {
                     .map(file -> rank(file, exercise))
                     .min(Comparator.naturalOrder())
                     .orElseThrow();
-            return Optional.of(take(
+            return Optional.of(contentOfBest(
                     exercise,
-                    outermost(candidates.stream()
+                    breakTie(candidates.stream()
                             .filter(file -> rank(file, exercise) == best)
                             .toList()),
                     candidates));
         }
-        List<Found> unnamed = unnamed();
+        List<CandidateFile> unmatchedFiles = unmatchedFiles();
         if (exercises.size() == 1
-                && unnamed.size() == 1
+                && unmatchedFiles.size() == 1
                 && inventory.exercises().isEmpty()) {
-            return Optional.of(take(exercise, unnamed, unnamed));
+            return Optional.of(contentOfBest(exercise, unmatchedFiles, unmatchedFiles));
         }
         return inventory.obstacles().stream()
                 .findFirst()
-                .or(() -> unnamed.isEmpty()
+                .or(() -> unmatchedFiles.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new Handed.Unopened(Texts.of(
-                                "No exercise has the name of {0}. Rename it if it is an answer.", names(unnamed)))));
+                        : Optional.of(new SubmittedAnswer.Unopened(Texts.of(
+                                "No exercise has the name of {0}. Rename it if it is an answer.",
+                                names(unmatchedFiles)))));
     }
 
     /**
      * The files that may be answers but are not named after an exercise. If the submission has code that is named after an exercise, only
      * files with ".jsh" in their name count.
      */
-    private List<Found> unnamed() {
+    private List<CandidateFile> unmatchedFiles() {
         boolean hasAnswers = !inventory.exercises().isEmpty();
-        List<Found> all = inventory.files().stream()
+        List<CandidateFile> all = inventory.files().stream()
                 .filter(file -> file.name().exercise().isEmpty())
                 .filter(file -> !hasAnswers
                         || file.path()
@@ -113,13 +114,13 @@ final class AnswerChooser {
                                 .toLowerCase(Locale.ROOT)
                                 .contains(".jsh"))
                 .toList();
-        List<Found> code = all.stream()
+        List<CandidateFile> code = all.stream()
                 .filter(file -> file.name().form() == AnswerName.Form.CODE)
                 .toList();
         return code.isEmpty() ? all : code;
     }
 
-    private static Rank rank(Found file, String exercise) {
+    private static Rank rank(CandidateFile file, String exercise) {
         if (file.name().form() == AnswerName.Form.DOCUMENT) {
             return Rank.DOCUMENT;
         }
@@ -129,9 +130,9 @@ final class AnswerChooser {
         if (file.name().isProject()) {
             return Rank.WHOLE_PROJECT;
         }
-        int steps = file.path().size();
-        return steps > 1 && file.path().get(steps - 2).equalsIgnoreCase(AnswerName.trackOf(exercise))
-                ? Rank.IN_ITS_TRACK
+        int pathLength = file.path().size();
+        return pathLength > 1 && file.path().get(pathLength - 2).equalsIgnoreCase(AnswerName.trackOf(exercise))
+                ? Rank.IN_TRACK_FOLDER
                 : Rank.EXACT_NAME;
     }
 
@@ -139,35 +140,36 @@ final class AnswerChooser {
      * Breaks a tie. Starting at the folder that all these files share, it prefers a file directly in that folder or in the subfolder for
      * the exercise's track, and then a file under "submission". If there is no such file, it returns all the files.
      */
-    private static List<Found> outermost(List<Found> equal) {
-        List<String> first = equal.get(0).path();
+    private static List<CandidateFile> breakTie(List<CandidateFile> tiedFiles) {
+        List<String> first = tiedFiles.get(0).path();
         int shared = 0;
-        while (isShared(equal, first, shared)) {
+        while (shareFolderAt(tiedFiles, first, shared)) {
             shared++;
         }
         int sharedDepth = shared;
-        int minDepth = equal.stream().mapToInt(file -> file.path().size()).min().orElseThrow();
-        List<Found> direct = equal.stream()
+        int minDepth =
+                tiedFiles.stream().mapToInt(file -> file.path().size()).min().orElseThrow();
+        List<CandidateFile> direct = tiedFiles.stream()
                 .filter(file -> file.path().size() == minDepth
                         && minDepth <= sharedDepth + 2
                         && isDirectlyIn(file, sharedDepth))
                 .toList();
-        List<Found> submitted = equal.stream()
+        List<CandidateFile> submitted = tiedFiles.stream()
                 .filter(file -> file.path().get(sharedDepth).equalsIgnoreCase("submission"))
                 .toList();
-        return Stream.of(direct, submitted, equal)
+        return Stream.of(direct, submitted, tiedFiles)
                 .filter(some -> !some.isEmpty())
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static boolean isShared(List<Found> files, List<String> first, int step) {
+    private static boolean shareFolderAt(List<CandidateFile> files, List<String> first, int depth) {
         return files.stream()
                 .allMatch(file ->
-                        step < file.path().size() - 1 && file.path().get(step).equals(first.get(step)));
+                        depth < file.path().size() - 1 && file.path().get(depth).equals(first.get(depth)));
     }
 
-    private static boolean isDirectlyIn(Found file, int sharedDepth) {
+    private static boolean isDirectlyIn(CandidateFile file, int sharedDepth) {
         return file.path().size() == sharedDepth + 1
                 || file.name()
                         .exercise()
@@ -176,31 +178,33 @@ final class AnswerChooser {
                         .isPresent();
     }
 
-    private Handed take(String exercise, List<Found> best, List<Found> all) {
-        Found chosen = best.get(0);
+    private SubmittedAnswer contentOfBest(String exercise, List<CandidateFile> best, List<CandidateFile> all) {
+        CandidateFile chosen = best.get(0);
         if (best.stream().anyMatch(other -> !other.content().equals(chosen.content()))) {
-            return new Handed.Unopened(Texts.of(
+            return new SubmittedAnswer.Unopened(Texts.of(
                     "There is more than one {0}: {1}. Keep one of them; if they are different people's, give the folder around them by itself.",
                     exercise, names(best)));
         }
-        Handed content = chosen.content().orElseThrow();
-        if (content instanceof Handed.Text) {
-            if (!Set.of(Rank.IN_ITS_TRACK, Rank.EXACT_NAME, Rank.WHOLE_PROJECT).contains(rank(chosen, exercise))) {
-                remarks.add(Texts.of("{0} is graded as {1}.", chosen.shown(), exercise));
+        SubmittedAnswer content = chosen.content().orElseThrow();
+        if (content instanceof SubmittedAnswer.Text) {
+            if (!Set.of(Rank.IN_TRACK_FOLDER, Rank.EXACT_NAME, Rank.WHOLE_PROJECT)
+                    .contains(rank(chosen, exercise))) {
+                remarks.add(Texts.of("{0} is graded as {1}.", chosen.displayPath(), exercise));
             }
             remarks.addAll(chosen.assumptions());
         }
-        List<Found> others = all.stream()
+        List<CandidateFile> others = all.stream()
                 .filter(other -> !other.content().equals(chosen.content()))
                 .toList();
         if (!others.isEmpty()) {
-            remarks.add(Texts.of("For {0}, {1} is taken, and not {2}.", exercise, chosen.shown(), names(others)));
+            remarks.add(Texts.of("For {0}, {1} is taken, and not {2}.", exercise, chosen.displayPath(), names(others)));
         }
         return content;
     }
 
-    private static String names(List<Found> files) {
-        String some = files.stream().limit(MAX_NAMES).map(Found::shown).collect(Collectors.joining(", "));
+    private static String names(List<CandidateFile> files) {
+        String some =
+                files.stream().limit(MAX_NAMES).map(CandidateFile::displayPath).collect(Collectors.joining(", "));
         return files.size() > MAX_NAMES ? Texts.of("{0} and {1} more", some, files.size() - MAX_NAMES) : some;
     }
 }

@@ -35,9 +35,9 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
      * Parses a file name.
      *
      * @param folder the name of the file's folder, which decides between exercises that have the same name in two tracks
-     * @param known the ids of all exercises, and the ids of projects with {@link #ALL_STAGES}
+     * @param knownExercises the ids of all exercises, and the ids of projects with {@link #ALL_STAGES}
      */
-    static AnswerName of(String file, String folder, Collection<String> known) {
+    static AnswerName of(String file, String folder, Collection<String> knownExercises) {
         Matcher name = NAME.matcher(file);
         if (!name.matches()) {
             return new AnswerName(Form.OTHER, Optional.empty(), false);
@@ -46,23 +46,24 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
         // A project's name, such as "store", is a common word, so it counts only in a file name that also contains
         // "Solution".
         boolean mayBeProject = name.group(1).contains(SOLUTION);
-        Optional<String> exercise = longest(
-                known.stream()
+        Optional<String> exercise = longestMatch(
+                knownExercises.stream()
                         .filter(id -> contains(words, id) && (mayBeProject || !id.endsWith(ALL_STAGES)))
                         .toList(),
                 folder);
-        boolean whole = exercise.filter(id -> withoutHyphens(id).equals(String.join("", words)))
+        boolean isOnlyExerciseName = exercise.filter(id -> withoutHyphens(id).equals(String.join("", words)))
                 .isPresent();
-        String ending = name.group(3).toLowerCase(Locale.ROOT);
-        if (ending.equals("txt")) {
+        String extension = name.group(3).toLowerCase(Locale.ROOT);
+        if (extension.equals("txt")) {
             // A file such as "notes on sessions.txt" is not an answer to the exercise "sessions", and must not replace
             // an earlier answer.
-            return whole || name.group(2) != null
+            return isOnlyExerciseName || name.group(2) != null
                     ? new AnswerName(Form.CODE, exercise, false)
                     : new AnswerName(Form.OTHER, Optional.empty(), false);
         }
-        boolean code = ending.equals("jsh") || ending.equals("java");
-        return new AnswerName(code ? Form.CODE : Form.DOCUMENT, exercise, code && whole && name.group(2) == null);
+        boolean code = extension.equals("jsh") || extension.equals("java");
+        return new AnswerName(
+                code ? Form.CODE : Form.DOCUMENT, exercise, code && isOnlyExerciseName && name.group(2) == null);
     }
 
     boolean isProject() {
@@ -75,10 +76,10 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
     }
 
     /** The learner's name in the name of a single-file submission: {@code ana} for {@code ana_tree.jsh}. */
-    static String owner(String file, Collection<String> known) {
+    static String learnerName(String file, Collection<String> knownExercises) {
         Matcher name = NAME.matcher(file);
         String stem = name.matches() ? name.group(1) : file;
-        String rest = of(file, "", known)
+        String rest = of(file, "", knownExercises)
                 .exercise()
                 .map(id -> stem.replaceFirst(
                                 "(?i)(?:^|[\\s_.-]+)" + String.join("[\\s_.-]*", words(nameOf(id))) + "(?:$|[\\s_.-]+)",
@@ -121,10 +122,12 @@ record AnswerName(Form form, Optional<String> exercise, boolean isExact) {
         return false;
     }
 
-    private static Optional<String> longest(List<String> named, String folder) {
-        int maxLength =
-                named.stream().mapToInt(id -> withoutHyphens(id).length()).max().orElse(0);
-        List<String> longest = named.stream()
+    private static Optional<String> longestMatch(List<String> matchingIds, String folder) {
+        int maxLength = matchingIds.stream()
+                .mapToInt(id -> withoutHyphens(id).length())
+                .max()
+                .orElse(0);
+        List<String> longest = matchingIds.stream()
                 .filter(id -> withoutHyphens(id).length() == maxLength)
                 .toList();
         List<String> chosen = longest.size() == 1

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 final class Archives {
     private static final Pattern TAR = Pattern.compile("(?is).*\\.(tar|tar\\.gz|tgz)");
     private static final Pattern UNSUPPORTED = Pattern.compile("(?is).*\\.(rar|gz|bz2|xz|zst)");
-    private static final Pattern ENDING = Pattern.compile("(?i)(?<=.)(\\.tar)?\\.(zip|tar|tgz|rar|7z|gz|bz2|xz|zst)$");
+    private static final Pattern EXTENSION =
+            Pattern.compile("(?i)(?<=.)(\\.tar)?\\.(zip|tar|tgz|rar|7z|gz|bz2|xz|zst)$");
 
     private Archives() {}
 
@@ -31,8 +32,8 @@ final class Archives {
                 || UNSUPPORTED.matcher(name).matches();
     }
 
-    static String withoutEnding(String name) {
-        return ENDING.matcher(name).replaceFirst("");
+    static String withoutExtension(String name) {
+        return EXTENSION.matcher(name).replaceFirst("");
     }
 
     static boolean beginsAsZip(byte[] bytes) {

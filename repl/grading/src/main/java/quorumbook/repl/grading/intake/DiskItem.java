@@ -20,7 +20,7 @@ import quorumbook.labs.text.Texts;
  */
 record DiskItem(Path root, Path path, Kind kind) implements Item {
     /** A path from the teacher's command line. It is trusted, so a symbolic link is followed here. */
-    static DiskItem given(Path path) throws IOException {
+    static DiskItem fromCommandLine(Path path) throws IOException {
         Path real = path.toRealPath();
         return new DiskItem(real, real, kind(real));
     }
@@ -48,8 +48,8 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     }
 
     @Override
-    public String shown() {
-        return Names.shown(
+    public String displayPath() {
+        return Names.printable(
                 root.equals(path) ? name() : root.relativize(path).toString().replace('\\', '/'));
     }
 
@@ -81,12 +81,12 @@ record DiskItem(Path root, Path path, Kind kind) implements Item {
     @Override
     public byte[] bytes(int maxBytes) throws IOException {
         if (!path.toRealPath().startsWith(root)) {
-            throw new Refusal(Texts.of("{0} leads out of the submission.", shown()));
+            throw new Refusal(Texts.of("{0} leads out of the submission.", displayPath()));
         }
         try (InputStream in = Files.newInputStream(path, LinkOption.NOFOLLOW_LINKS)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(maxBytes)));
+                throw new Refusal(Texts.of("{0} is larger than {1}.", displayPath(), Item.formatSize(maxBytes)));
             }
             return bytes;
         }

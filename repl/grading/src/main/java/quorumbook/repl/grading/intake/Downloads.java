@@ -40,13 +40,13 @@ final class Downloads {
             Pattern.compile("(?s)(.+)_attempt_(\\d{4}(?:-\\d\\d){5})(?:_(.+)|\\.txt)");
     private static final Pattern GRADESCOPE = Pattern.compile("submission_\\d+");
     private static final String METADATA = "submission_metadata.yml";
-    private static final int LARGEST_METADATA = 16 << 20;
+    private static final int MAX_METADATA_BYTES = 16 << 20;
 
     private final List<Item> entries;
     private final List<String> remarks = new ArrayList<>();
 
-    /** @param others entries that belong to no learner of the site */
-    record Download(List<Upload> uploads, List<Item> others, List<String> remarks) {}
+    /** @param otherEntries entries that belong to no learner of the site */
+    record Download(List<Upload> uploads, List<Item> otherEntries, List<String> remarks) {}
 
     private Downloads(List<Item> entries) {
         this.entries = entries;
@@ -58,17 +58,17 @@ final class Downloads {
     }
 
     private Optional<Download> read() {
-        if (isMostly(MOODLE)) {
-            return download(MOODLE, moodle());
+        if (mostNamesMatch(MOODLE)) {
+            return download(MOODLE, moodleUploads());
         }
-        if (isMostly(BLACKBOARD)) {
-            return download(BLACKBOARD, blackboard());
+        if (mostNamesMatch(BLACKBOARD)) {
+            return download(BLACKBOARD, blackboardUploads());
         }
-        if (isMostly(GRADESCOPE)) {
+        if (mostNamesMatch(GRADESCOPE)) {
             return entries.stream()
                     .filter(item -> item.name().equals(METADATA))
                     .findFirst()
-                    .flatMap(file -> download(GRADESCOPE, gradescope(file)));
+                    .flatMap(file -> download(GRADESCOPE, gradescopeUploads(file)));
         }
         // hw_1_2_ana.zip and hw_1_2_ben.zip fit Canvas's pattern too, but Canvas never gives the same id to two files
         // of a user.
@@ -78,10 +78,10 @@ final class Downloads {
                         .distinct()
                         .count()
                 == matching(CANVAS).size();
-        return isMostly(CANVAS) && distinctIds ? download(CANVAS, canvas()) : Optional.empty();
+        return mostNamesMatch(CANVAS) && distinctIds ? download(CANVAS, canvasUploads()) : Optional.empty();
     }
 
-    private boolean isMostly(Pattern pattern) {
+    private boolean mostNamesMatch(Pattern pattern) {
         return !entries.isEmpty() && 2 * matching(pattern).size() >= entries.size();
     }
 
@@ -107,7 +107,7 @@ final class Downloads {
     }
 
     /** Uses the name as the key, as Moodle's number differs in each assignment. Only anonymous or duplicate names get the number. */
-    private List<Upload> moodle() {
+    private List<Upload> moodleUploads() {
         Map<Item, Matcher> names = matching(MOODLE);
         Map<String, Set<String>> numbers = names.values().stream()
                 .collect(Collectors.groupingBy(
@@ -117,16 +117,16 @@ final class Downloads {
         List<Upload> uploads = new ArrayList<>();
         names.forEach((item, name) -> {
             Identity identity = new Identity(name.group(1), Site.MOODLE, moodleNumber(name), "");
-            boolean shared = identity.hidesName()
+            boolean needsNumber = identity.hidesName()
                     || numbers.getOrDefault(Names.folded(Names.key(name.group(1))), Set.of())
                                     .size()
                             > 1;
-            String own = name.group(4) == null || name.group(4).isEmpty() ? name.group(3) : name.group(4);
+            String originalName = name.group(4) == null || name.group(4).isEmpty() ? name.group(3) : name.group(4);
             uploads.add(new Upload(
                     identity,
-                    shared ? name.group(1) + "_" + identity.id() : name.group(1),
+                    needsNumber ? name.group(1) + "_" + identity.id() : name.group(1),
                     item.name(),
-                    new Renamed(own, item),
+                    new RenamedItem(originalName, item),
                     new SiteUpload(identity.id(), Arrival.UNKNOWN),
                     false));
         });
@@ -137,7 +137,7 @@ final class Downloads {
         return Objects.requireNonNullElse(name.group(2), "");
     }
 
-    private List<Upload> canvas() {
+    private List<Upload> canvasUploads() {
         List<Upload> uploads = new ArrayList<>();
         matching(CANVAS).forEach((item, name) -> {
             String hidden = Objects.requireNonNullElse(name.group("hidden"), "");
@@ -150,7 +150,7 @@ final class Downloads {
                     identity,
                     hidden.isEmpty() ? name.group("name") + "_" + identity.id() : anonymous,
                     item.name(),
-                    new Renamed(Objects.requireNonNullElse(name.group("file"), name.group("typed")), item),
+                    new RenamedItem(Objects.requireNonNullElse(name.group("file"), name.group("typed")), item),
                     new SiteUpload(
                             Objects.requireNonNullElse(name.group("id"), ""),
                             new Arrival(isLate ? Arrival.Kind.MARKED_LATE : Arrival.Kind.MARKED_PUNCTUAL, "")),
@@ -160,7 +160,7 @@ final class Downloads {
     }
 
     /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, a text file with the user's full name. */
-    private List<Upload> blackboard() {
+    private List<Upload> blackboardUploads() {
         Map<String, TreeMap<String, List<Item>>> attempts = new TreeMap<>();
         Map<Item, Matcher> names = matching(BLACKBOARD);
         names.forEach((item, name) -> attempts.computeIfAbsent(name.group(1), any -> new TreeMap<>())
@@ -169,10 +169,10 @@ final class Downloads {
         List<Upload> uploads = new ArrayList<>();
         attempts.forEach((prefix, byTime) -> {
             List<Item> latest = byTime.lastEntry().getValue();
-            Function<Item, Optional<String>> own = item ->
+            Function<Item, Optional<String>> originalName = item ->
                     Optional.ofNullable(Objects.requireNonNull(names.get(item)).group(3));
             Identity identity = latest.stream()
-                    .filter(item -> own.apply(item).isEmpty())
+                    .filter(item -> originalName.apply(item).isEmpty())
                     .flatMap(receipt -> fromReceipt(receipt, prefix).stream())
                     .findFirst()
                     .orElseGet(() -> {
@@ -186,7 +186,7 @@ final class Downloads {
                     identity,
                     identity.login(),
                     item.name(),
-                    new Renamed(own.apply(item).orElse("receipt"), item),
+                    new RenamedItem(originalName.apply(item).orElse("receipt"), item),
                     new SiteUpload(
                             identity.login() + " " + time, Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT)),
                     !time.equals(byTime.lastKey())))));
@@ -226,16 +226,16 @@ final class Downloads {
     }
 
     /** A group's submission counts for each of its members. */
-    private List<Upload> gradescope(Item metadata) {
+    private List<Upload> gradescopeUploads(Item metadata) {
         Map<Object, Object> submissions = new HashMap<>();
         try {
             LoadSettings settings = LoadSettings.builder()
-                    .setCodePointLimit(LARGEST_METADATA)
+                    .setCodePointLimit(MAX_METADATA_BYTES)
                     .setMaxAliasesForCollections(100_000)
                     .build();
             // Some downloads have a line of three dots after a submission. In YAML that ends the document, although
             // more submissions follow.
-            String text = SavedText.decode(metadata.bytes(LARGEST_METADATA)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
+            String text = SavedText.decode(metadata.bytes(MAX_METADATA_BYTES)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
             for (Object document : new Load(settings).loadAllFromString(text)) {
                 if (document instanceof Map<?, ?> read) {
                     submissions.putAll(read);

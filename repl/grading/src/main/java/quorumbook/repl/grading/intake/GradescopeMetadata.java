@@ -35,7 +35,7 @@ public record GradescopeMetadata(JsonNode root) {
     }
 
     /** Returns a copy with the submission's time and first author, so that a deadline extension for that author can apply. */
-    public Intake describe(Intake intake) {
+    public Intake addAuthorAndTime(Intake intake) {
         JsonNode user = root.path("users").path(0);
         Identity author = new Identity(
                 user.path("name").asString(intake.learner()),

@@ -28,9 +28,9 @@ public record Identity(String name, Site site, String id, String login) {
     }
 
     public Identity {
-        name = Names.shown(name);
-        id = Names.shown(id);
-        login = Names.shown(login);
+        name = Names.printable(name);
+        id = Names.printable(id);
+        login = Names.printable(login);
     }
 
     /** A learner who is known only by the name of their folder or archive. */

@@ -20,7 +20,7 @@ import quorumbook.labs.text.Texts;
 public record Intake(
         String learner,
         Identity identity,
-        Map<String, Handed> exercises,
+        Map<String, SubmittedAnswer> exercises,
         List<String> remarks,
         List<Revision> revisions,
         SiteUpload upload) {
@@ -30,7 +30,7 @@ public record Intake(
         revisions = List.copyOf(revisions);
     }
 
-    public Intake(String learner, Identity identity, Map<String, Handed> exercises, List<String> remarks) {
+    public Intake(String learner, Identity identity, Map<String, SubmittedAnswer> exercises, List<String> remarks) {
         this(learner, identity, exercises, remarks, List.of(), SiteUpload.NONE);
     }
 
@@ -44,26 +44,26 @@ public record Intake(
     static Intake of(
             String key, Identity identity, List<Item> items, Collection<String> exercises, Collection<String> known) {
         if (items.size() == 1 && items.get(0).kind() == Item.Kind.LINK) {
-            Handed why = new Handed.Unread(Texts.of(
+            SubmittedAnswer why = new SubmittedAnswer.Unread(Texts.of(
                     "{0} is a symbolic link, so it was not read. Replace it with the file or folder that it points to.",
-                    Names.shown(items.get(0).name())));
-            Map<String, Handed> all = new LinkedHashMap<>();
+                    Names.printable(items.get(0).name())));
+            Map<String, SubmittedAnswer> all = new LinkedHashMap<>();
             exercises.forEach(exercise -> all.put(exercise, why));
             return new Intake(key, identity, all, List.of(why.why()));
         }
         AnswerChooser chooser = new AnswerChooser(Inventory.of(items, known, exercises), exercises);
-        return new Intake(key, identity, chooser.handed(), chooser.remarks());
+        return new Intake(key, identity, chooser.answers(), chooser.remarks());
     }
 
     /** Whether something was handed in that cannot be graded. */
-    public boolean needsAPerson() {
-        return !exercises.values().stream().allMatch(Handed.Text.class::isInstance);
+    public boolean hasUngradableAnswer() {
+        return !exercises.values().stream().allMatch(SubmittedAnswer.Text.class::isInstance);
     }
 
     /** A copy under another key, with a remark that gives the reason. */
-    Intake withKey(String other, String why) {
+    Intake withKey(String newKey, String why) {
         return new Intake(
-                other,
+                newKey,
                 identity,
                 exercises,
                 Stream.concat(remarks.stream(), Stream.of(why)).toList(),
@@ -71,9 +71,9 @@ public record Intake(
                 upload);
     }
 
-    Intake only(Set<String> kept) {
-        Map<String, Handed> some = new LinkedHashMap<>(exercises);
-        some.keySet().retainAll(kept);
+    Intake withOnlyExercises(Set<String> exerciseIds) {
+        Map<String, SubmittedAnswer> some = new LinkedHashMap<>(exercises);
+        some.keySet().retainAll(exerciseIds);
         return new Intake(learner, identity, some, remarks, revisions, upload);
     }
 
@@ -81,7 +81,7 @@ public record Intake(
         return new Intake(learner, known, exercises, remarks, history, upload);
     }
 
-    Intake with(SiteUpload last) {
-        return new Intake(learner, identity, exercises, remarks, revisions, last);
+    Intake with(SiteUpload newUpload) {
+        return new Intake(learner, identity, exercises, remarks, revisions, newUpload);
     }
 }

@@ -29,39 +29,39 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
      * Reads the paths that {@code grade} was given: submissions, folders of submissions, and downloads of course sites.
      *
      * @param exercises the exercises whose answers are read
-     * @param known all exercises. Their names distinguish one learner's folder from a class's, whichever exercises are read.
+     * @param knownExercises all exercises. Their names distinguish one learner's folder from a class's, whichever exercises are read.
      * @throws IllegalArgumentException if one of the paths does not exist; the message names it
      */
     public static Intakes of(
             List<Path> submissions,
             Collection<String> exercises,
-            Collection<String> known,
+            Collection<String> knownExercises,
             KnownLearners knownLearners) {
-        return new Submitters(exercises, known, knownLearners).open(submissions, false);
+        return new SubmissionFinder(exercises, knownExercises, knownLearners).open(submissions, false);
     }
 
     /** Whether the path is a course site's download, as a folder or an archive. */
     public static boolean isDownload(Path path) {
-        return Submitters.isDownload(path);
+        return SubmissionFinder.isDownload(path);
     }
 
     /** Like {@link #of}, but treats each path as one submission, whatever it contains. */
-    public static Intakes ofOneEach(
+    public static Intakes ofSingleSubmissions(
             List<Path> submissions,
             Collection<String> exercises,
-            Collection<String> known,
+            Collection<String> knownExercises,
             KnownLearners knownLearners) {
-        return new Submitters(exercises, known, knownLearners).open(submissions, true);
+        return new SubmissionFinder(exercises, knownExercises, knownLearners).open(submissions, true);
     }
 
     /** The paths of all files in one learner's submission, including the files inside archives. */
-    public static List<String> fileNames(Path submission, Collection<String> known) throws IOException {
-        return Inventory.of(List.of(DiskItem.given(submission)), known, List.of())
+    public static List<String> fileNames(Path submission, Collection<String> knownExercises) throws IOException {
+        return Inventory.of(List.of(DiskItem.fromCommandLine(submission)), knownExercises, List.of())
                 .allNames();
     }
 
     /** The ids after which a submitted file can be named: those of the course's exercises and projects. */
-    public static List<String> knownIn(CourseContent content) {
+    public static List<String> knownExercisesIn(CourseContent content) {
         return content.syllabus().lessons().stream()
                 .flatMap(id -> content.lab(id).stream())
                 .flatMap(lab -> Stream.concat(
@@ -76,7 +76,7 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
         return Stream.concat(
                         remarks.stream(),
                         learners.stream()
-                                .sorted(Comparator.comparing(each -> !each.needsAPerson()))
+                                .sorted(Comparator.comparing(each -> !each.hasUngradableAnswer()))
                                 .flatMap(each -> each.remarks().stream()
                                         .map(remark -> Texts.of("{0}: {1}", each.learner(), remark))))
                 .toList();

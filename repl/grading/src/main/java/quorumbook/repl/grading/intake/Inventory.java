@@ -26,21 +26,21 @@ final class Inventory {
     private static final int MAX_ARCHIVES = 50;
     private static final int MAX_FILES = 2_000;
     private static final int MAX_CHARACTERS = 8 << 20;
-    private static final Set<String> GENERATED = Set.of("target", "node_modules");
+    private static final Set<String> GENERATED_FOLDERS = Set.of("target", "node_modules");
 
     /** In a copy of Quorumbook, these folders hold starter files, the model answers, and classes that are named after the exercises. */
     private static final Set<String> WORKBOOK_FOLDERS = Set.of("lessons", "labs", "repl", "answers", "docs");
 
-    private final Collection<String> known;
-    private final Collection<String> wanted;
+    private final Collection<String> knownExercises;
+    private final Collection<String> wantedExercises;
     private final JavaProject project = new JavaProject();
-    private List<Found> files = new ArrayList<>();
+    private List<CandidateFile> files = new ArrayList<>();
     private final List<String> allNames = new ArrayList<>();
-    private final List<Handed> obstacles = new ArrayList<>();
+    private final List<SubmittedAnswer> obstacles = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
-    private int folders;
-    private int archives;
-    private long characters;
+    private int folderCount;
+    private int archiveCount;
+    private long characterCount;
 
     /**
      * A file that may be an answer.
@@ -49,38 +49,40 @@ final class Inventory {
      * @param content empty if the file belongs to an exercise that is not being graded
      * @param assumptions messages that say what was assumed in order to read the file as text
      */
-    record Found(List<String> path, AnswerName name, Optional<Handed> content, List<String> assumptions) {
-        String shown() {
-            return Inventory.shown(path);
+    record CandidateFile(
+            List<String> path, AnswerName name, Optional<SubmittedAnswer> content, List<String> assumptions) {
+        String displayPath() {
+            return Inventory.displayPath(path);
         }
     }
 
-    private Inventory(Collection<String> known, Collection<String> wanted) {
-        this.known = known;
-        this.wanted = wanted;
+    private Inventory(Collection<String> knownExercises, Collection<String> wantedExercises) {
+        this.knownExercises = knownExercises;
+        this.wantedExercises = wantedExercises;
     }
 
-    /** @param wanted the exercises whose files are read */
-    static Inventory of(List<? extends Item> items, Collection<String> known, Collection<String> wanted) {
-        Inventory inventory = new Inventory(known, wanted);
+    /** @param wantedExercises the exercises whose files are read */
+    static Inventory of(
+            List<? extends Item> items, Collection<String> knownExercises, Collection<String> wantedExercises) {
+        Inventory inventory = new Inventory(knownExercises, wantedExercises);
         if (items.size() == 1 && items.get(0).kind() == Item.Kind.FOLDER) {
-            inventory.folder(List.of(), items.get(0), false);
+            inventory.addFolder(List.of(), items.get(0), false);
         } else if (items.size() == 1
                 && items.get(0).kind() == Item.Kind.FILE
                 && Archives.isArchive(items.get(0).name())) {
-            inventory.archive(List.of(), items.get(0), false);
+            inventory.addArchive(List.of(), items.get(0), false);
         } else {
             items.forEach(item -> inventory.add(List.of(item.name()), item, false));
         }
-        if (inventory.isFull()) {
-            inventory.obstacles.add(new Handed.Unopened(
+        if (inventory.isOverLimit()) {
+            inventory.obstacles.add(new SubmittedAnswer.Unopened(
                     "Not all of the submission was searched: it holds too many files, folders or archives."));
         }
         inventory.files = inventory.project.solutions(inventory.files);
         return inventory;
     }
 
-    List<Found> files() {
+    List<CandidateFile> files() {
         return files;
     }
 
@@ -90,7 +92,7 @@ final class Inventory {
     }
 
     /** A reason for each part of the submission that could not be searched, and so may contain an answer to any exercise. */
-    List<Handed> obstacles() {
+    List<SubmittedAnswer> obstacles() {
         return obstacles;
     }
 
@@ -110,32 +112,33 @@ final class Inventory {
                 .collect(Collectors.toSet());
     }
 
-    private boolean isFull() {
-        return folders > MAX_FOLDERS
-                || archives > MAX_ARCHIVES
+    private boolean isOverLimit() {
+        return folderCount > MAX_FOLDERS
+                || archiveCount > MAX_ARCHIVES
                 || files.size() > MAX_FILES
-                || characters > MAX_CHARACTERS;
+                || characterCount > MAX_CHARACTERS;
     }
 
     private void add(List<String> path, Item item, boolean isInArchive) {
-        if (isFull()) {
+        if (isOverLimit()) {
             return;
         }
         if (item.kind() == Item.Kind.FOLDER
-                && !AnswerName.of(item.name(), "", known).isExact()) {
-            folder(path, item, isInArchive);
+                && !AnswerName.of(item.name(), "", knownExercises).isExact()) {
+            addFolder(path, item, isInArchive);
         } else if (item.kind() == Item.Kind.FILE && Archives.isArchive(item.name())) {
-            archive(path, item, isInArchive);
+            addArchive(path, item, isInArchive);
         } else if (item.kind() == Item.Kind.LINK
-                && known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
-            obstacles.add(new Handed.Unopened(Texts.of("{0} is a link, where a folder should be.", shown(path))));
+                && knownExercises.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase)) {
+            obstacles.add(new SubmittedAnswer.Unopened(
+                    Texts.of("{0} is a link, where a folder should be.", displayPath(path))));
         } else if (!addOnlineText(path, item)) {
-            file(path, item);
+            addFile(path, item);
         }
     }
 
-    private void folder(List<String> path, Item folder, boolean isInArchive) {
-        folders++;
+    private void addFolder(List<String> path, Item folder, boolean isInArchive) {
+        folderCount++;
         try {
             if (path.size() > MAX_DEPTH) {
                 throw new Refusal("Its folders are nested too deeply.");
@@ -144,11 +147,11 @@ final class Inventory {
                     folder.children().stream().filter(Item::isVisible).toList();
             boolean workbook = isWorkbook(inside);
             inside.stream()
-                    .filter(item ->
-                            !GENERATED.contains(item.name()) && !(workbook && WORKBOOK_FOLDERS.contains(item.name())))
-                    .forEach(item -> add(below(path, List.of(item.name())), item, isInArchive));
+                    .filter(item -> !GENERATED_FOLDERS.contains(item.name())
+                            && !(workbook && WORKBOOK_FOLDERS.contains(item.name())))
+                    .forEach(item -> add(concat(path, List.of(item.name())), item, isInArchive));
         } catch (IOException e) {
-            obstacle(path, e);
+            addObstacle(path, e);
         }
     }
 
@@ -157,16 +160,16 @@ final class Inventory {
                 && inside.stream().anyMatch(item -> item.name().equals("lessons"));
     }
 
-    private void archive(List<String> path, Item item, boolean isInArchive) {
-        archives++;
+    private void addArchive(List<String> path, Item item, boolean isInArchive) {
+        archiveCount++;
         try {
             if (isInArchive) {
                 throw new Refusal(
                         "An archive inside another archive is not opened. Unpack the inner archive, and hand in its files.");
             } else if (Archives.isTar(item.name())) {
-                flat(path, item.bytes(Zip.MAX_BYTES), Tar::read);
+                addFlatArchive(path, item.bytes(Zip.MAX_BYTES), Tar::read);
             } else if (Archives.isSevenZip(item.name())) {
-                flat(path, item.bytes(Zip.MAX_BYTES), SevenZip::read);
+                addFlatArchive(path, item.bytes(Zip.MAX_BYTES), SevenZip::read);
             } else if (Archives.isZip(item.name())) {
                 try (Zip zip = Zip.open(item.bytes(Zip.MAX_BYTES))) {
                     if (!zip.ignoredNames().isEmpty()) {
@@ -174,52 +177,53 @@ final class Inventory {
                                 "{0} of the zip's names lead elsewhere and are not taken, such as '{1}'.",
                                 zip.ignoredNames().size(), zip.ignoredNames().get(0)));
                     }
-                    folder(path, zip.root(), true);
+                    addFolder(path, zip.root(), true);
                 }
             } else {
                 throw new Refusal(Message.of(
-                        "Only zip, 7z and tar.gz are opened. Unpack {0}, and grade again.", Names.shown(item.name())));
+                        "Only zip, 7z and tar.gz are opened. Unpack {0}, and grade again.",
+                        Names.printable(item.name())));
             }
         } catch (IOException e) {
-            obstacle(path, e);
+            addObstacle(path, e);
         }
     }
 
     /**
-     * Adds the files of a tar or 7z archive, and skips the same folders as {@link #folder}. Such an archive is a flat list, so a first pass
+     * Adds the files of a tar or 7z archive, and skips the same folders as {@link #addFolder}. Such an archive is a flat list, so a first pass
      * over the names finds the copies of Quorumbook by their launcher script.
      */
-    private void flat(List<String> path, byte[] bytes, Tar.Reader reader) throws Refusal {
-        Set<List<String>> launchers = new HashSet<>();
+    private void addFlatArchive(List<String> path, byte[] bytes, Tar.Reader reader) throws Refusal {
+        Set<List<String>> foldersWithLauncher = new HashSet<>();
         reader.read(bytes, (inside, item) -> {
             if (item.name().equals("quorumbook")) {
-                launchers.add(inside.subList(0, inside.size() - 1));
+                foldersWithLauncher.add(inside.subList(0, inside.size() - 1));
             }
         });
         reader.read(bytes, (inside, item) -> {
             boolean leftOut = IntStream.range(0, inside.size())
                     .anyMatch(step -> !Item.isVisible(inside.get(step))
-                            || GENERATED.contains(inside.get(step))
+                            || GENERATED_FOLDERS.contains(inside.get(step))
                             || (WORKBOOK_FOLDERS.contains(inside.get(step))
-                                    && launchers.contains(inside.subList(0, step))));
+                                    && foldersWithLauncher.contains(inside.subList(0, step))));
             if (!leftOut) {
-                add(below(path, inside), item, true);
+                add(concat(path, inside), item, true);
             }
         });
     }
 
     /** If the item is a text typed into a course site, adds the answers in it. Returns whether any answer was added. */
     private boolean addOnlineText(List<String> path, Item item) {
-        if (item.kind() != Item.Kind.FILE || !OnlineText.isFileName(item.name())) {
+        if (item.kind() != Item.Kind.FILE || !OnlineText.isOnlineTextFile(item.name())) {
             return false;
         }
         try {
             String html = new String(item.bytes(SubmittedText.MAX_BYTES), StandardCharsets.UTF_8);
-            Map<String, String> answers = OnlineText.answers(html, known);
-            answers.forEach((exercise, text) -> files.add(new Found(
+            Map<String, String> answers = OnlineText.answers(html, knownExercises);
+            answers.forEach((exercise, text) -> files.add(new CandidateFile(
                     path,
                     new AnswerName(AnswerName.Form.CODE, Optional.of(exercise), false),
-                    Optional.of(Handed.Text.of(text)),
+                    Optional.of(SubmittedAnswer.Text.of(text)),
                     List.of())));
             return !answers.isEmpty();
         } catch (IOException e) {
@@ -227,63 +231,68 @@ final class Inventory {
         }
     }
 
-    private void file(List<String> path, Item item) {
-        AnswerName name = AnswerName.of(item.name(), path.size() > 1 ? path.get(path.size() - 2) : "", known);
-        allNames.add(shown(path));
+    private void addFile(List<String> path, Item item) {
+        AnswerName name = AnswerName.of(item.name(), path.size() > 1 ? path.get(path.size() - 2) : "", knownExercises);
+        allNames.add(displayPath(path));
         if (name.form() == AnswerName.Form.OTHER) {
             return;
         }
         List<String> assumptions = new ArrayList<>();
-        boolean needed = name.exercise().isPresent() ? wanted.stream().anyMatch(name::answers) : wanted.size() == 1;
-        boolean mayBeUsed = !wanted.isEmpty() && project.wants(item.name());
-        Optional<Handed> content =
-                needed || mayBeUsed ? Optional.of(read(shown(path), name, item, assumptions)) : Optional.empty();
+        boolean needed = name.exercise().isPresent()
+                ? wantedExercises.stream().anyMatch(name::answers)
+                : wantedExercises.size() == 1;
+        boolean mayBeHelperClass = !wantedExercises.isEmpty() && project.shouldRead(item.name());
+        Optional<SubmittedAnswer> content = needed || mayBeHelperClass
+                ? Optional.of(read(displayPath(path), name, item, assumptions))
+                : Optional.empty();
         content.ifPresent(each -> project.add(path, each));
-        if (needed && content.orElseThrow() instanceof Handed.Text text) {
-            characters += text.text().length();
+        if (needed && content.orElseThrow() instanceof SubmittedAnswer.Text text) {
+            characterCount += text.text().length();
         }
-        files.add(new Found(path, name, content.filter(each -> needed), assumptions));
+        files.add(new CandidateFile(path, name, content.filter(each -> needed), assumptions));
     }
 
-    private Handed read(String shown, AnswerName name, Item item, List<String> assumptions) {
+    private SubmittedAnswer read(String displayPath, AnswerName name, Item item, List<String> assumptions) {
         if (name.form() == AnswerName.Form.DOCUMENT) {
-            return new Handed.Unopened(
-                    Texts.of("{0} is a document, not plain text. Save the answer in it as a .jsh file.", shown));
+            return new SubmittedAnswer.Unopened(
+                    Texts.of("{0} is a document, not plain text. Save the answer in it as a .jsh file.", displayPath));
         }
         if (item.kind() != Item.Kind.FILE) {
-            return new Handed.Refused(Texts.of(
-                    "{0} is {1}, where a file should be.", shown, item.kind().words()));
+            return new SubmittedAnswer.Refused(Texts.of(
+                    "{0} is {1}, where a file should be.",
+                    displayPath, item.kind().description()));
         }
         try {
-            return Handed.Text.of(SubmittedText.of(item.bytes(SubmittedText.MAX_BYTES), shown, assumptions::add));
+            return SubmittedAnswer.Text.of(
+                    SubmittedText.of(item.bytes(SubmittedText.MAX_BYTES), displayPath, assumptions::add));
         } catch (Refusal e) {
-            return new Handed.Refused(String.valueOf(e.getMessage()));
+            return new SubmittedAnswer.Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return unread(shown, e);
+            return readFailure(displayPath, e);
         }
     }
 
-    private void obstacle(List<String> path, IOException e) {
-        String shown = path.isEmpty() ? "The submission" : shown(path);
-        String place = path.isEmpty() ? "" : shown + ": ";
+    private void addObstacle(List<String> path, IOException e) {
+        String displayPath = path.isEmpty() ? "The submission" : displayPath(path);
+        String place = path.isEmpty() ? "" : displayPath + ": ";
         obstacles.add(
                 e instanceof Refusal
-                        ? new Handed.Unopened(Texts.of("{0}{1}", place, e.getMessage()))
-                        : unread(shown, e));
+                        ? new SubmittedAnswer.Unopened(Texts.of("{0}{1}", place, e.getMessage()))
+                        : readFailure(displayPath, e));
     }
 
-    private static Handed unread(String shown, IOException e) {
+    private static SubmittedAnswer readFailure(String displayPath, IOException e) {
         String why = e instanceof AccessDeniedException
                 ? "permission denied"
-                : e.getClass().getSimpleName() + ": " + Names.shown(String.valueOf(e.getMessage()));
-        return new Handed.Unread(Texts.of("{0} cannot be read here ({1}).", shown, why));
+                : e.getClass().getSimpleName() + ": " + Names.printable(String.valueOf(e.getMessage()));
+        return new SubmittedAnswer.Unread(Texts.of("{0} cannot be read here ({1}).", displayPath, why));
     }
 
-    private static List<String> below(List<String> path, List<String> more) {
+    private static List<String> concat(List<String> path, List<String> more) {
         return Stream.concat(path.stream(), more.stream()).toList();
     }
 
-    private static String shown(List<String> path) {
-        return Names.shown(String.join("/", path));
+    private static String displayPath(List<String> path) {
+        return Names.printable(String.join("/", path));
     }
 }

@@ -15,21 +15,21 @@ interface Item {
         LINK("a link"),
         OTHER("neither a file nor a folder");
 
-        private final String words;
+        private final String description;
 
-        Kind(String words) {
-            this.words = words;
+        Kind(String description) {
+            this.description = description;
         }
 
-        String words() {
-            return words;
+        String description() {
+            return description;
         }
     }
 
     String name();
 
     /** The item's path within the submission, sanitised for use in a message. */
-    String shown();
+    String displayPath();
 
     Kind kind();
 
@@ -60,7 +60,7 @@ interface Item {
     }
 
     /** Formats a size in KiB or MiB. */
-    static String size(int bytes) {
+    static String formatSize(int bytes) {
         return bytes >= 1024 * 1024 ? bytes / (1024 * 1024) + " MiB" : bytes / 1024 + " KiB";
     }
 }

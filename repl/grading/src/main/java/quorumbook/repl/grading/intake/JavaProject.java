@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.grading.intake.Inventory.Found;
+import quorumbook.repl.grading.intake.Inventory.CandidateFile;
 import quorumbook.repl.input.JavaFile;
 import quorumbook.repl.input.SolutionFiles;
 import quorumbook.repl.input.StarterMark;
@@ -20,17 +20,17 @@ final class JavaProject {
 
     private final Map<List<String>, String> sources = new HashMap<>();
     private final Set<List<String>> helpers = new HashSet<>();
-    private long characters;
+    private long characterCount;
 
     /** Whether the file should be read as a possible helper class, even if it answers no exercise that is being graded. */
-    boolean wants(String name) {
-        return name.endsWith(JavaFile.SUFFIX) && characters < MAX_CHARACTERS;
+    boolean shouldRead(String name) {
+        return name.endsWith(JavaFile.SUFFIX) && characterCount < MAX_CHARACTERS;
     }
 
-    void add(List<String> path, Handed content) {
-        if (content instanceof Handed.Text text) {
+    void add(List<String> path, SubmittedAnswer content) {
+        if (content instanceof SubmittedAnswer.Text text) {
             sources.put(path, text.text());
-            characters += text.text().length();
+            characterCount += text.text().length();
         }
     }
 
@@ -42,8 +42,8 @@ final class JavaProject {
      * Joins each solution with its helper classes. Drops the starter files that the learner has not changed. Also drops the helper classes
      * of generated solution files, because a helper may be named like an exercise.
      */
-    List<Found> solutions(List<Found> files) {
-        List<Found> joined = files.stream()
+    List<CandidateFile> solutions(List<CandidateFile> files) {
+        List<CandidateFile> joined = files.stream()
                 .filter(file -> !StarterMark.isUntouched(textOf(file)))
                 .map(this::withHelpers)
                 .toList();
@@ -53,51 +53,52 @@ final class JavaProject {
     }
 
     /** Prefers the file's own content to a lookup by path, because a zip may hold two files with the same name. */
-    private String textOf(Found file) {
+    private String textOf(CandidateFile file) {
         return file.content()
-                .map(each -> each instanceof Handed.Text text ? text.text() : "")
+                .map(each -> each instanceof SubmittedAnswer.Text text ? text.text() : "")
                 .orElseGet(() -> sources.getOrDefault(file.path(), ""));
     }
 
-    private static String nameOf(Found file) {
+    private static String nameOf(CandidateFile file) {
         return file.path().get(file.path().size() - 1);
     }
 
-    private static boolean isGenerated(Found file) {
+    private static boolean isGenerated(CandidateFile file) {
         return file.name().exercise().isPresent() && nameOf(file).endsWith(AnswerName.SOLUTION + JavaFile.SUFFIX);
     }
 
-    private Found withHelpers(Found file) {
-        String own = textOf(file);
-        if (own.isEmpty() || (file.content().isEmpty() && !isGenerated(file))) {
+    private CandidateFile withHelpers(CandidateFile file) {
+        String source = textOf(file);
+        if (source.isEmpty() || (file.content().isEmpty() && !isGenerated(file))) {
             return file;
         }
-        if (characters > 4L * MAX_CHARACTERS) {
-            return with(file, new Handed.Unopened("Not all of the submission was read: it holds too much Java."));
+        if (characterCount > 4L * MAX_CHARACTERS) {
+            return with(
+                    file, new SubmittedAnswer.Unopened("Not all of the submission was read: it holds too much Java."));
         }
-        String text = SolutionFiles.submission(nameOf(file), own, relative -> helper(file, relative));
-        characters += text.length();
+        String text = SolutionFiles.submission(nameOf(file), source, relative -> readHelper(file, relative));
+        characterCount += text.length();
         return with(
                 file,
                 text.length() > SubmittedText.MAX_BYTES
-                        ? new Handed.Refused(Texts.of(
+                        ? new SubmittedAnswer.Refused(Texts.of(
                                 "{0} and the classes that it uses are larger than {1}.",
-                                file.shown(), Item.size(SubmittedText.MAX_BYTES)))
-                        : Handed.Text.of(text));
+                                file.displayPath(), Item.formatSize(SubmittedText.MAX_BYTES)))
+                        : SubmittedAnswer.Text.of(text));
     }
 
-    private static Found with(Found file, Handed content) {
-        return new Found(file.path(), file.name(), file.content().map(before -> content), file.assumptions());
+    private static CandidateFile with(CandidateFile file, SubmittedAnswer content) {
+        return new CandidateFile(file.path(), file.name(), file.content().map(before -> content), file.assumptions());
     }
 
-    private Optional<String> helper(Found solution, List<String> relative) {
-        int up = Collections.frequency(relative, "..");
-        if (up >= solution.path().size()) {
+    private Optional<String> readHelper(CandidateFile solution, List<String> relative) {
+        int levelsUp = Collections.frequency(relative, "..");
+        if (levelsUp >= solution.path().size()) {
             return Optional.empty();
         }
         List<String> path =
-                new ArrayList<>(solution.path().subList(0, solution.path().size() - 1 - up));
-        path.addAll(relative.subList(up, relative.size()));
+                new ArrayList<>(solution.path().subList(0, solution.path().size() - 1 - levelsUp));
+        path.addAll(relative.subList(levelsUp, relative.size()));
         if (isGenerated(solution) && sources.containsKey(path)) {
             helpers.add(path);
         }

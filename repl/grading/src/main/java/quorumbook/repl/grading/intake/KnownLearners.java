@@ -29,23 +29,23 @@ public record KnownLearners(Set<String> keys, Learners learners) {
      */
     String keyOf(List<Upload> uploads) {
         Identity identity = uploads.get(0).identity();
-        String fresh = Names.key(uploads.get(0).key());
-        if (knows(fresh)) {
-            return fresh;
+        String newKey = Names.key(uploads.get(0).key());
+        if (knows(newKey)) {
+            return newKey;
         }
         // A Moodle key has a number if several learners have the same name. Such a learner cannot be recognized in
         // another assignment.
-        boolean isNamesake =
+        boolean hasAmbiguousName =
                 identity.site() == Identity.Site.MOODLE && !uploads.get(0).key().equals(identity.name());
         List<String> sameUpload = uploads.stream()
-                .map(upload -> Names.key(upload.entry().replaceFirst("(?i)\\.zip$", "")))
+                .map(upload -> Names.key(upload.entryName().replaceFirst("(?i)\\.zip$", "")))
                 .filter(this::knows)
                 .toList();
         List<String> samePerson = keys.stream()
-                .filter(key -> !isNamesake && isSame(identity, learners.identity(key)))
+                .filter(key -> !hasAmbiguousName && isSame(identity, learners.identity(key)))
                 .toList();
         List<String> firstReleaseKeys = keys.stream()
-                .filter(key -> !isNamesake && Downloads.wasKeyOf(identity, key))
+                .filter(key -> !hasAmbiguousName && Downloads.wasKeyOf(identity, key))
                 .toList();
 
         if (samePerson.size() == 1) {
@@ -56,9 +56,9 @@ public record KnownLearners(Set<String> keys, Learners learners) {
         }
         // Several keys with the same Moodle name may be different people. On other sites, the matching keys have the
         // same user id, so any key will do.
-        boolean isSure = firstReleaseKeys.size() == 1
+        boolean isUnambiguous = firstReleaseKeys.size() == 1
                 || (!firstReleaseKeys.isEmpty() && identity.site() != Identity.Site.MOODLE);
-        return isSure ? firstReleaseKeys.get(firstReleaseKeys.size() - 1) : fresh;
+        return isUnambiguous ? firstReleaseKeys.get(firstReleaseKeys.size() - 1) : newKey;
     }
 
     private static boolean isSame(Identity now, Identity before) {

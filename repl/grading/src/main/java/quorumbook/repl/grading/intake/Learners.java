@@ -43,13 +43,13 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
         this(learners, rows, Map.of());
     }
 
-    public Learners withStudents(Map<String, List<String>> others) {
-        return new Learners(learners, rows, others);
+    public Learners withStudents(Map<String, List<String>> newStudents) {
+        return new Learners(learners, rows, newStudents);
     }
 
     /** @throws IllegalArgumentException if the file exists and cannot be read; the message says what to do */
-    public static Learners in(Path out) {
-        Path file = out.resolve(FILE);
+    public static Learners in(Path gradesFolder) {
+        Path file = gradesFolder.resolve(FILE);
         try {
             return Files.exists(file) ? JSON.readValue(StoredFile.bytes(file), Learners.class) : NONE;
         } catch (IOException | JacksonException e) {
@@ -72,7 +72,7 @@ public record Learners(Map<String, Identity> learners, Map<String, String> rows,
     }
 
     /** A copy that is updated with newer identities and rows, such as those of a classroom. */
-    public Learners and(Learners newer) {
+    public Learners mergedWith(Learners newer) {
         Map<String, Identity> identities = new TreeMap<>(learners);
         identities.putAll(newer.learners);
         Map<String, String> allRows = new TreeMap<>(rows);

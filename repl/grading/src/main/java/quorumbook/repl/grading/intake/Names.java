@@ -9,8 +9,8 @@ import quorumbook.repl.file.Sha256;
 
 /** Sanitises names that a learner has chosen, for use as keys and in messages. */
 final class Names {
-    private static final int LONGEST_KEY = 72;
-    private static final int LONGEST_SHOWN = 120;
+    private static final int MAX_KEY_BYTES = 72;
+    private static final int MAX_PRINTED_CHARACTERS = 120;
     private static final Set<Integer> INVISIBLE_LETTERS =
             Set.of(0x034f, 0x115f, 0x1160, 0x17b4, 0x17b5, 0x180b, 0x180c, 0x180d, 0x180f, 0x3164, 0xffa0);
     private static final Pattern WINDOWS_DEVICE =
@@ -25,7 +25,7 @@ final class Names {
     static String key(String name) {
         String normal = Normalizer.normalize(name, Normalizer.Form.NFC);
         StringBuilder kept = new StringBuilder();
-        normal.codePoints().map(each -> isPlain(each) ? each : '-').forEach(kept::appendCodePoint);
+        normal.codePoints().map(each -> isAllowedInKey(each) ? each : '-').forEach(kept::appendCodePoint);
         String key = kept.toString()
                 .replaceAll("\\.{2,}", ".")
                 .replaceAll("-{2,}", "-")
@@ -34,26 +34,26 @@ final class Names {
         if (key.isEmpty()) {
             key = "learner";
         }
-        if (bytes(key) > LONGEST_KEY) {
+        if (bytes(key) > MAX_KEY_BYTES) {
             String hash = Sha256.of(name).substring(0, 8);
-            key = cut(key, LONGEST_KEY - hash.length() - 1).replaceAll("[.-]+$", "") + "-" + hash;
+            key = cut(key, MAX_KEY_BYTES - hash.length() - 1).replaceAll("[.-]+$", "") + "-" + hash;
         }
         return WINDOWS_DEVICE.matcher(key).matches() ? "_" + key : key;
     }
 
-    private static boolean isPlain(int point) {
-        if (INVISIBLE_LETTERS.contains(point) || isVariationSelector(point)) {
+    private static boolean isAllowedInKey(int codePoint) {
+        if (INVISIBLE_LETTERS.contains(codePoint) || isVariationSelector(codePoint)) {
             return false;
         }
-        int type = Character.getType(point);
-        return Character.isLetterOrDigit(point)
+        int type = Character.getType(codePoint);
+        return Character.isLetterOrDigit(codePoint)
                 || type == Character.NON_SPACING_MARK
                 || type == Character.COMBINING_SPACING_MARK
-                || "._-@+".indexOf(point) >= 0;
+                || "._-@+".indexOf(codePoint) >= 0;
     }
 
-    private static boolean isVariationSelector(int point) {
-        return point >= 0xfe00 && point <= 0xfe0f || point >= 0xe0100 && point <= 0xe01ef;
+    private static boolean isVariationSelector(int codePoint) {
+        return codePoint >= 0xfe00 && codePoint <= 0xfe0f || codePoint >= 0xe0100 && codePoint <= 0xe01ef;
     }
 
     private static int bytes(String text) {
@@ -76,20 +76,20 @@ final class Names {
     }
 
     /** Makes a name, or a library's message that contains one, safe to print: escapes control and invisible characters, and truncates. */
-    static String shown(String name) {
+    static String printable(String name) {
         StringBuilder shown = new StringBuilder();
-        name.codePoints().limit(LONGEST_SHOWN).forEach(point -> {
-            if (isHarmless(point)) {
-                shown.appendCodePoint(point);
+        name.codePoints().limit(MAX_PRINTED_CHARACTERS).forEach(codePoint -> {
+            if (isHarmless(codePoint)) {
+                shown.appendCodePoint(codePoint);
             } else {
-                shown.append(String.format("\\u{%x}", point));
+                shown.append(String.format("\\u{%x}", codePoint));
             }
         });
-        return name.codePointCount(0, name.length()) > LONGEST_SHOWN ? shown + "…" : shown.toString();
+        return name.codePointCount(0, name.length()) > MAX_PRINTED_CHARACTERS ? shown + "…" : shown.toString();
     }
 
-    private static boolean isHarmless(int point) {
-        return switch (Character.getType(point)) {
+    private static boolean isHarmless(int codePoint) {
+        return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.SURROGATE,
@@ -97,7 +97,7 @@ final class Names {
                     Character.UNASSIGNED,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR -> false;
-            default -> !INVISIBLE_LETTERS.contains(point);
+            default -> !INVISIBLE_LETTERS.contains(codePoint);
         };
     }
 }

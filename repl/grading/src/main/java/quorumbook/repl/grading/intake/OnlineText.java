@@ -14,13 +14,13 @@ import quorumbook.repl.attempt.Submission;
 final class OnlineText {
     private OnlineText() {}
 
-    static boolean isFileName(String file) {
+    static boolean isOnlineTextFile(String file) {
         return file.equals("onlinetext.html") || file.equals("text.html");
     }
 
     /** The answers by exercise. Each begins with the header that {@code /submit} writes. Other text may be a note to the teacher. */
-    static Map<String, String> answers(String html, Collection<String> known) {
-        List<String> exercises = List.copyOf(known);
+    static Map<String, String> answers(String html, Collection<String> knownExercises) {
+        List<String> exercises = List.copyOf(knownExercises);
         Map<String, String> answers = new LinkedHashMap<>();
         Optional<String> exercise = Optional.empty();
         String preamble = "";
@@ -50,8 +50,8 @@ final class OnlineText {
         body.select("h1").remove();
         StringBuilder text = new StringBuilder();
         body.traverse((node, depth) -> {
-            if (node instanceof TextNode words && !isBetweenBlocks(words)) {
-                text.append(words.getWholeText());
+            if (node instanceof TextNode textNode && !isBetweenBlocks(textNode)) {
+                text.append(textNode.getWholeText());
             } else if (node instanceof Element element && (element.isBlock() || element.nameIs("br"))) {
                 text.append('\n');
             }
@@ -59,7 +59,7 @@ final class OnlineText {
         return text.toString().replace('\u00a0', ' ').strip();
     }
 
-    private static boolean isBetweenBlocks(TextNode words) {
-        return words.isBlank() && words.getWholeText().contains("\n");
+    private static boolean isBetweenBlocks(TextNode textNode) {
+        return textNode.isBlank() && textNode.getWholeText().contains("\n");
     }
 }

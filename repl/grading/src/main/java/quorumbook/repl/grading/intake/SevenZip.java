@@ -43,13 +43,13 @@ final class SevenZip {
 
     private static void requireWithinLimits(SevenZFile archive) throws Refusal {
         int entries = 0;
-        long left = Zip.MAX_BYTES;
+        long remainingBytes = Zip.MAX_BYTES;
         for (SevenZArchiveEntry entry : archive.getEntries()) {
-            left -= entry.getSize();
-            if (++entries > Item.MAX_ENTRIES || left < 0) {
+            remainingBytes -= entry.getSize();
+            if (++entries > Item.MAX_ENTRIES || remainingBytes < 0) {
                 throw new Refusal(Message.of(
                         "The archive holds more than {0}, or more than {1} files.",
-                        Item.size(Zip.MAX_BYTES), Item.MAX_ENTRIES));
+                        Item.formatSize(Zip.MAX_BYTES), Item.MAX_ENTRIES));
             }
         }
     }

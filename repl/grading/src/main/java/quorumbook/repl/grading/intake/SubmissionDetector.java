@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Decides whether a folder is one learner's submission, or holds the submissions of many learners. */
-record SubmissionDetector(Collection<String> known) {
+record SubmissionDetector(Collection<String> knownExercises) {
     /** Whether the item is a folder or an archive that contains an answer, at any depth. */
     boolean containsAnswers(Item item) {
         return !exercisesIn(item).isEmpty();
@@ -16,7 +16,7 @@ record SubmissionDetector(Collection<String> known) {
 
     private Set<String> exercisesIn(Item item) {
         return item.kind() == Item.Kind.FOLDER || Archives.isArchive(item.name())
-                ? Inventory.of(List.of(item), known, List.of()).exercises()
+                ? Inventory.of(List.of(item), knownExercises, List.of()).exercises()
                 : Set.of();
     }
 
@@ -26,55 +26,60 @@ record SubmissionDetector(Collection<String> known) {
         return items.stream().flatMap(item -> exercisesIn(item).stream()).anyMatch(exercise -> !seen.add(exercise));
     }
 
-    /** @param inside everything in the folder, hidden or not */
-    boolean isOneSubmission(List<Item> inside) {
-        if (Inventory.isWorkbook(inside)) {
+    /** @param entries everything in the folder, hidden or not */
+    boolean isOneSubmission(List<Item> entries) {
+        if (Inventory.isWorkbook(entries)) {
             return true;
         }
-        List<Item> visible = inside.stream().filter(Item::isVisible).toList();
-        boolean submitted = visible.stream().anyMatch(child -> isSubmitted(child) && containsAnswers(child));
-        List<Item> own = visible.stream().filter(this::isPartOfOneSubmission).toList();
-        boolean marked = inside.stream().anyMatch(child -> child.name().equals(".git") || isTrack(child));
-        if (own.isEmpty() && !marked) {
+        List<Item> visible = entries.stream().filter(Item::isVisible).toList();
+        boolean hasSubmitOutput = visible.stream().anyMatch(child -> isSubmitOutput(child) && containsAnswers(child));
+        List<Item> submissionParts =
+                visible.stream().filter(this::isPartOfOneSubmission).toList();
+        boolean hasGitOrTrackFolder =
+                entries.stream().anyMatch(child -> child.name().equals(".git") || isTrack(child));
+        if (submissionParts.isEmpty() && !hasGitOrTrackFolder) {
             // Any other folder or archive could be another learner's, and then this is a class's folder.
-            return submitted
+            return hasSubmitOutput
                     && visible.stream()
-                            .filter(child -> !isSubmitted(child))
+                            .filter(child -> !isSubmitOutput(child))
                             .allMatch(child -> child.kind() == Item.Kind.FILE && !Archives.isArchive(child.name()));
         }
         // Tolerate a few other answers: a learner may keep drafts beside the track folders, and a learner in a class
         // may have a track's name.
-        long allowed = Math.max(
-                own.isEmpty() ? 0 : 1, own.stream().filter(this::isTrack).count());
+        long allowedOtherAnswers = Math.max(
+                submissionParts.isEmpty() ? 0 : 1,
+                submissionParts.stream().filter(this::isTrack).count());
         return visible.stream()
-                        .filter(child -> !own.contains(child))
-                        .filter(child -> !(submitted
+                        .filter(child -> !submissionParts.contains(child))
+                        .filter(child -> !(hasSubmitOutput
                                 && child.name().toLowerCase(Locale.ROOT).startsWith("submission")))
-                        .filter(child -> containsAnswers(child) || isLooseAnswer(child))
-                        .limit(allowed + 1)
+                        .filter(child -> containsAnswers(child) || isAnswerWithLearnerName(child))
+                        .limit(allowedOtherAnswers + 1)
                         .count()
-                <= allowed;
+                <= allowedOtherAnswers;
     }
 
     /** Whether the item is an answer with a learner's name, such as {@code ana_tree.jsh}. {@code tree (1).jsh} has no such name. */
-    private boolean isLooseAnswer(Item item) {
-        AnswerName name = AnswerName.of(item.name(), "", known);
+    private boolean isAnswerWithLearnerName(Item item) {
+        AnswerName name = AnswerName.of(item.name(), "", knownExercises);
         return name.form() == AnswerName.Form.CODE
                 && name.exercise().isPresent()
-                && AnswerName.owner(item.name(), known).codePoints().anyMatch(Character::isLetter);
+                && AnswerName.learnerName(item.name(), knownExercises)
+                        .codePoints()
+                        .anyMatch(Character::isLetter);
     }
 
     /** True for a file named exactly after an exercise, a track's folder with such a file, and a {@code src} folder with answers. */
     private boolean isPartOfOneSubmission(Item child) {
         if (child.kind() != Item.Kind.FOLDER) {
-            return AnswerName.of(child.name(), "", known).isExact();
+            return AnswerName.of(child.name(), "", knownExercises).isExact();
         }
         try {
             return child.name().equals("src")
                     ? containsAnswers(child)
                     : isTrack(child)
                             && child.children().stream()
-                                    .anyMatch(file -> AnswerName.of(file.name(), child.name(), known)
+                                    .anyMatch(file -> AnswerName.of(file.name(), child.name(), knownExercises)
                                             .isExact());
         } catch (IOException e) {
             return false; // reported when the submission is opened
@@ -82,11 +87,11 @@ record SubmissionDetector(Collection<String> known) {
     }
 
     private boolean isTrack(Item item) {
-        return known.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase);
+        return knownExercises.stream().map(AnswerName::trackOf).anyMatch(item.name()::equalsIgnoreCase);
     }
 
     /** Whether the item has the name of the folder or archive that {@code /submit} writes. */
-    private static boolean isSubmitted(Item item) {
-        return Archives.withoutEnding(item.name()).equalsIgnoreCase("submission");
+    private static boolean isSubmitOutput(Item item) {
+        return Archives.withoutExtension(item.name()).equalsIgnoreCase("submission");
     }
 }

@@ -13,17 +13,17 @@ final class SubmittedText {
     private SubmittedText() {}
 
     /**
-     * @param shown the file's name in messages
+     * @param displayName the file's name in messages
      * @param remarks receives a sentence for each assumption, such as a guessed encoding; nothing if the file is refused
      * @throws Refusal whose message names the file's format, or the line that is not text
      */
-    static String of(byte[] bytes, String shown, Consumer<String> remarks) throws Refusal {
+    static String of(byte[] bytes, String displayName, Consumer<String> remarks) throws Refusal {
         try {
-            SubmissionText submission = SubmissionText.of(bytes, shown);
+            SubmissionText submission = SubmissionText.of(bytes, displayName);
             submission.remarks().forEach(remarks);
             return submission.text();
         } catch (NotTextException e) {
-            throw new Refusal(Texts.of("{0}.", e.problem(shown, Texts::of)));
+            throw new Refusal(Texts.of("{0}.", e.problem(displayName, Texts::of)));
         }
     }
 }

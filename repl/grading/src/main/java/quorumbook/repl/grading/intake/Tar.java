@@ -56,11 +56,11 @@ final class Tar {
 
     static void visit(String name, Item.Kind kind, InputStream content, Visitor visitor) {
         List<String> path = Stream.of(name.split("/", Inventory.MAX_DEPTH))
-                .filter(step -> !step.isEmpty() && !step.equals("."))
+                .filter(segment -> !segment.isEmpty() && !segment.equals("."))
                 .toList();
         if (!path.isEmpty()) {
             visitor.visit(
-                    path, new Entry(path.get(path.size() - 1), Names.shown(String.join("/", path)), kind, content));
+                    path, new Entry(path.get(path.size() - 1), Names.printable(String.join("/", path)), kind, content));
         }
     }
 
@@ -71,7 +71,7 @@ final class Tar {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             byte[] all = in.readNBytes(Zip.MAX_BYTES + 1);
             if (all.length > Zip.MAX_BYTES) {
-                throw new Refusal(Texts.of("The archive holds more than {0}.", Item.size(Zip.MAX_BYTES)));
+                throw new Refusal(Texts.of("The archive holds more than {0}.", Item.formatSize(Zip.MAX_BYTES)));
             }
             return all;
         }
@@ -90,7 +90,7 @@ final class Tar {
         return new Refusal("The archive cannot be read: it is damaged or incomplete. Pack it again.");
     }
 
-    private record Entry(String name, String shown, Item.Kind kind, InputStream content) implements Item {
+    private record Entry(String name, String displayPath, Item.Kind kind, InputStream content) implements Item {
         @Override
         public List<Item> children() {
             return List.of();
@@ -105,7 +105,7 @@ final class Tar {
                 throw damaged();
             }
             if (bytes.length > maxBytes) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown, Item.size(maxBytes)));
+                throw new Refusal(Texts.of("{0} is larger than {1}.", displayPath, Item.formatSize(maxBytes)));
             }
             return bytes;
         }

@@ -53,7 +53,7 @@ final class Zip implements AutoCloseable {
                     .get();
         } catch (IOException | RuntimeException e) {
             // For forged sizes and offsets, the library does not always throw an IOException.
-            throw broken();
+            throw damagedZipRefusal();
         }
         Zip zip = new Zip(file);
         for (ZipArchiveEntry entry : Collections.list(file.getEntries())) {
@@ -79,7 +79,8 @@ final class Zip implements AutoCloseable {
             throw new Refusal(Texts.of("The zip holds more than {0} files.", Item.MAX_ENTRIES));
         }
         if (metadataBytes > MAX_METADATA_BYTES) {
-            throw new Refusal(Texts.of("The zip says more than {0} about its files.", Item.size(MAX_METADATA_BYTES)));
+            throw new Refusal(
+                    Texts.of("The zip says more than {0} about its files.", Item.formatSize(MAX_METADATA_BYTES)));
         }
     }
 
@@ -88,7 +89,7 @@ final class Zip implements AutoCloseable {
     }
 
     /** The library's own message is about its internal classes and would not help a learner, so it is replaced. */
-    private static Refusal broken() {
+    private static Refusal damagedZipRefusal() {
         return new Refusal("The zip cannot be read: it is damaged, or not all of it has arrived. Pack it anew.");
     }
 
@@ -109,7 +110,7 @@ final class Zip implements AutoCloseable {
         // Some versions of Windows' own zip tool wrote backslashes.
         String path = names.name(entry).replace('\\', '/');
         List<String> segments = new ArrayList<>(List.of(path.split("/", -1)));
-        segments.removeIf(step -> step.equals("."));
+        segments.removeIf(segment -> segment.equals("."));
         boolean folder =
                 segments.size() > 1 && segments.get(segments.size() - 1).isEmpty();
         if (folder) {
@@ -120,12 +121,12 @@ final class Zip implements AutoCloseable {
                 || segments.contains("")
                 || segments.contains("..")
                 || segments.get(0).matches("[A-Za-z]:.*")) {
-            ignoredNames.add(Names.shown(names.name(entry)));
+            ignoredNames.add(Names.printable(names.name(entry)));
             return;
         }
         Branch branch = root;
-        for (String step : segments.subList(0, segments.size() - 1)) {
-            branch = branch.branch(step);
+        for (String segment : segments.subList(0, segments.size() - 1)) {
+            branch = branch.branch(segment);
         }
         String name = segments.get(segments.size() - 1);
         if (folder) {
@@ -166,8 +167,8 @@ final class Zip implements AutoCloseable {
         }
 
         @Override
-        public String shown() {
-            return Names.shown(path);
+        public String displayPath() {
+            return Names.printable(path);
         }
 
         @Override
@@ -184,7 +185,7 @@ final class Zip implements AutoCloseable {
 
         @Override
         public byte[] bytes(int maxBytes) throws Refusal {
-            throw new Refusal(Texts.of("{0} is a folder.", shown()));
+            throw new Refusal(Texts.of("{0} is a folder.", displayPath()));
         }
     }
 
@@ -205,8 +206,8 @@ final class Zip implements AutoCloseable {
         }
 
         @Override
-        public String shown() {
-            return Names.shown(path);
+        public String displayPath() {
+            return Names.printable(path);
         }
 
         @Override
@@ -227,25 +228,26 @@ final class Zip implements AutoCloseable {
         @Override
         public byte[] bytes(int maxBytes) throws Refusal {
             if (entry.getGeneralPurposeBit().usesEncryption()) {
-                throw new Refusal(Texts.of("{0} is locked with a password.", shown()));
+                throw new Refusal(Texts.of("{0} is locked with a password.", displayPath()));
             }
             if (entry.getMethod() != ZipArchiveEntry.STORED && entry.getMethod() != ZipArchiveEntry.DEFLATED) {
-                throw new Refusal(
-                        Texts.of("{0} is packed by a method that few programs know; pack it as a plain zip.", shown()));
+                throw new Refusal(Texts.of(
+                        "{0} is packed by a method that few programs know; pack it as a plain zip.", displayPath()));
             }
             byte[] bytes;
             try (InputStream in = file.getInputStream(entry)) {
                 bytes = in.readNBytes(maxBytes + 1);
             } catch (IOException | RuntimeException e) {
-                throw broken();
+                throw damagedZipRefusal();
             }
             if (bytes.length > maxBytes) {
-                throw new Refusal(Texts.of("{0} is larger than {1}.", shown(), Item.size(maxBytes)));
+                throw new Refusal(Texts.of("{0} is larger than {1}.", displayPath(), Item.formatSize(maxBytes)));
             }
             CRC32 checksum = new CRC32();
             checksum.update(bytes);
             if (bytes.length != entry.getSize() || checksum.getValue() != entry.getCrc()) {
-                throw new Refusal(Texts.of("{0} is damaged: the zip says that it holds something else.", shown()));
+                throw new Refusal(
+                        Texts.of("{0} is damaged: the zip says that it holds something else.", displayPath()));
             }
             return bytes;
         }

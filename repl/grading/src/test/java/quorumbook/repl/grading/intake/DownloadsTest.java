@@ -97,7 +97,7 @@ class DownloadsTest {
         assertThat(learners(KnownLearners.NONE, first, second)).singleElement().satisfies(both -> {
             assertThat(both.identity().name()).isEqualTo(name);
             assertThat(both.exercises()).containsOnlyKeys(EXERCISES);
-            assertThat(both.needsAPerson()).isFalse();
+            assertThat(both.hasUngradableAnswer()).isFalse();
         });
     }
 
@@ -139,7 +139,7 @@ class DownloadsTest {
                 .at(temp.resolve("all.zip"));
 
         assertThat(learners(KnownLearners.NONE, zip).get(0).exercises().values())
-                .containsExactly(Handed.Text.of("new"));
+                .containsExactly(SubmittedAnswer.Text.of("new"));
     }
 
     @Test

@@ -46,7 +46,7 @@ class IntakeTest {
         assertThat(intake.learner()).isEqualTo("alice");
         assertThat(intake.exercises()).containsOnlyKeys(TREE);
         assertThat(intake.exercises().get(TREE))
-                .isEqualTo(new Handed.Text(
+                .isEqualTo(new SubmittedAnswer.Text(
                         "zk create /app v1\n", "fc276281fc5c7fdccbf4b9f6ae7b529d7aa09d259c37c4fbd7de477d81784de1"));
         assertThat(intake.remarks()).isEmpty();
     }
@@ -224,7 +224,7 @@ class IntakeTest {
 
         Intake intake = opened(folder, List.of(TREE));
 
-        assertThat(intake.needsAPerson()).isTrue();
+        assertThat(intake.hasUngradableAnswer()).isTrue();
         assertThat(intake.remarks()).singleElement().asString().contains(path);
     }
 
@@ -305,7 +305,7 @@ class IntakeTest {
         assertThat(text(intake, TREE)).isEqualTo("1");
         assertThat(intake.exercises().get(ACKS))
                 .isInstanceOfSatisfying(
-                        Handed.Unopened.class,
+                        SubmittedAnswer.Unopened.class,
                         why -> assertThat(why.why()).startsWith("week2.zip: The zip cannot be read"));
         assertThat(intake.remarks())
                 .contains("week3.rar: Only zip, 7z and tar.gz are opened. Unpack week3.rar, and grade again.");
@@ -319,7 +319,7 @@ class IntakeTest {
                 .with("zookeeper/tree.java", "new")
                 .at(folder.resolve("submission (1).zip"));
 
-        assertThat(opened(folder, BOTH).exercises().get(TREE)).isInstanceOf(Handed.Unopened.class);
+        assertThat(opened(folder, BOTH).exercises().get(TREE)).isInstanceOf(SubmittedAnswer.Unopened.class);
     }
 
     @Test
@@ -339,7 +339,8 @@ class IntakeTest {
 
         assertThat(opened(folder, BOTH).exercises().get(TREE))
                 .isInstanceOfSatisfying(
-                        Handed.Unopened.class, why -> assertThat(why.why()).contains("and 28 more"));
+                        SubmittedAnswer.Unopened.class,
+                        why -> assertThat(why.why()).contains("and 28 more"));
     }
 
     @Test
@@ -403,7 +404,7 @@ class IntakeTest {
         assertThat(opened(folder, BOTH).exercises())
                 .containsEntry(
                         TREE,
-                        new Handed.Unopened(
+                        new SubmittedAnswer.Unopened(
                                 "all.zip/homework.zip: An archive inside another archive is not opened. Unpack the inner archive, and hand in its files."));
     }
 
@@ -451,7 +452,7 @@ class IntakeTest {
                         .exercises()
                         .get(TREE))
                 .isEqualTo(
-                        new Handed.Unread(
+                        new SubmittedAnswer.Unread(
                                 "bob is a symbolic link, so it was not read. Replace it with the file or folder that it points to."));
     }
 
@@ -478,7 +479,7 @@ class IntakeTest {
         assumeThat(Files.isReadable(file)).as("root can read every file").isFalse();
 
         assertThat(opened(folder, BOTH).exercises().get(TREE))
-                .isEqualTo(new Handed.Unread("zookeeper/tree.jsh cannot be read here (permission denied)."));
+                .isEqualTo(new SubmittedAnswer.Unread("zookeeper/tree.jsh cannot be read here (permission denied)."));
     }
 
     @Test
@@ -538,7 +539,7 @@ class IntakeTest {
         assertThat(intake.learner()).isEqualTo("carol");
         assertThat(intake.exercises()).containsOnlyKeys(TREE, ACKS);
         assertThat(intake.exercises().values())
-                .containsOnly(new Handed.Unopened(
+                .containsOnly(new SubmittedAnswer.Unopened(
                         "The zip cannot be read: it is damaged, or not all of it has arrived. Pack it anew."));
     }
 
@@ -555,17 +556,18 @@ class IntakeTest {
     }
 
     private static String refusal(Intake intake, String exercise) {
-        assertThat(intake.exercises().get(exercise)).isInstanceOfAny(Handed.Refused.class, Handed.Unopened.class);
+        assertThat(intake.exercises().get(exercise))
+                .isInstanceOfAny(SubmittedAnswer.Refused.class, SubmittedAnswer.Unopened.class);
         return Objects.requireNonNull(intake.exercises().get(exercise)).why();
     }
 
     private static String text(Intake intake, String exercise) {
-        assertThat(intake.exercises().get(exercise)).isInstanceOf(Handed.Text.class);
-        return ((Handed.Text) Objects.requireNonNull(intake.exercises().get(exercise))).text();
+        assertThat(intake.exercises().get(exercise)).isInstanceOf(SubmittedAnswer.Text.class);
+        return ((SubmittedAnswer.Text) Objects.requireNonNull(intake.exercises().get(exercise))).text();
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intakes.ofOneEach(List.of(submission), exercises, BOTH, KnownLearners.NONE)
+        return Intakes.ofSingleSubmissions(List.of(submission), exercises, BOTH, KnownLearners.NONE)
                 .learners()
                 .get(0);
     }

@@ -69,8 +69,8 @@ class IntakesTest {
                 .extracting(Intake::learner)
                 .containsExactly("alice", "bob", "carol", "dave", "empty", "erin");
         assertThat(intakes.learners().get(3).exercises().values())
-                .containsOnly(
-                        new Handed.Unopened("Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again."));
+                .containsOnly(new SubmittedAnswer.Unopened(
+                        "Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again."));
         assertThat(intakes.learners().get(3).remarks())
                 .contains("Only zip, 7z and tar.gz are opened. Unpack dave.rar, and grade again.");
         assertThat(intakes.remarks())
@@ -167,7 +167,7 @@ class IntakesTest {
         Intakes intakes = Intakes.of(List.of(own), EXERCISES, EXERCISES, NOBODY);
 
         assertThat(intakes.learners()).extracting(Intake::learner).containsExactly("erin");
-        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
+        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
         assertThat(intakes.learners().get(0).remarks())
                 .containsExactly(
                         "For zookeeper/tree, zookeeper/tree.jsh is taken, and not zookeeper/backup.zip/zookeeper/tree.jsh.");
@@ -182,7 +182,7 @@ class IntakesTest {
                 .learners()
                 .get(0);
         assertThat(learners(group)).containsExactly("ana", "ben");
-        assertThat(ana.exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
+        assertThat(ana.exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
 
         Zips.zip().with("zookeeper/tree.jsh", "newer").at(group.resolve("ana.zip"));
         ana = Intakes.of(List.of(group), EXERCISES, EXERCISES, NOBODY)
@@ -190,7 +190,7 @@ class IntakesTest {
                 .get(0);
         assertThat(ana.exercises().values())
                 .singleElement()
-                .extracting(Handed::why)
+                .extracting(SubmittedAnswer::why)
                 .asString()
                 .contains("ana/zookeeper/tree.jsh, ana.zip/zookeeper/tree.jsh");
     }
@@ -206,7 +206,8 @@ class IntakesTest {
 
         assertThat(learners(group)).containsExactly("kafka", "zookeeper");
         assertThat(Intakes.of(List.of(group), EXERCISES, EXERCISES, NOBODY).learners())
-                .allSatisfy(each -> assertThat(each.exercises().values()).hasOnlyElementsOfType(Handed.Unopened.class));
+                .allSatisfy(each ->
+                        assertThat(each.exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Unopened.class));
     }
 
     @Test
@@ -220,7 +221,7 @@ class IntakesTest {
                 .learners()
                 .get(0);
 
-        assertThat(monday.exercises().values()).hasOnlyElementsOfType(Handed.Unopened.class);
+        assertThat(monday.exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Unopened.class);
         assertThat(monday.remarks())
                 .anySatisfy(remark -> assertThat(remark).contains("ana/zookeeper/tree.jsh, ben/"))
                 .anySatisfy(remark -> assertThat(remark).contains("different people's"));
@@ -248,7 +249,7 @@ class IntakesTest {
         Intakes intakes = Intakes.of(List.of(own), EXERCISES, EXERCISES, NOBODY);
 
         assertThat(intakes.learners()).extracting(Intake::learner).containsExactly("erin");
-        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
+        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
     }
 
     @Test
@@ -346,7 +347,8 @@ class IntakesTest {
                 .containsExactly(
                         "ben was read as a whole class, but only homework-main has handed in answers. If it is "
                                 + "one learner's, add --one; if the class is in homework-main, give that.");
-        assertThat(Intakes.ofOneEach(List.of(group.resolve("ana"), group.resolve("ben")), EXERCISES, EXERCISES, NOBODY)
+        assertThat(Intakes.ofSingleSubmissions(
+                                List.of(group.resolve("ana"), group.resolve("ben")), EXERCISES, EXERCISES, NOBODY)
                         .learners())
                 .extracting(Intake::learner)
                 .containsExactly("ana", "ben");
@@ -386,13 +388,13 @@ class IntakesTest {
         assertThat(intakes.learners())
                 .extracting(Intake::learner)
                 .containsExactly("alice", "broken", "link", "loop", "zoe");
-        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
+        assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
         assertThat(intakes.learners().get(1).exercises().values())
                 .hasSize(2)
-                .hasOnlyElementsOfType(Handed.Unopened.class);
-        assertThat(intakes.learners().get(2).exercises().values()).hasOnlyElementsOfType(Handed.Unread.class);
-        assertThat(intakes.learners().get(3).exercises().values()).hasOnlyElementsOfType(Handed.Unread.class);
-        assertThat(intakes.learners().get(4).exercises().values()).hasOnlyElementsOfType(Handed.Text.class);
+                .hasOnlyElementsOfType(SubmittedAnswer.Unopened.class);
+        assertThat(intakes.learners().get(2).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Unread.class);
+        assertThat(intakes.learners().get(3).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Unread.class);
+        assertThat(intakes.learners().get(4).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
     }
 
     @Test

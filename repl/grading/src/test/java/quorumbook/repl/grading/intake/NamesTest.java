@@ -28,7 +28,7 @@ class NamesTest {
             assertThat(key).matches("[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}._@+-]*").doesNotContain("..", "--");
             assertThat(key).doesNotEndWith(".");
             assertThat(key.getBytes(StandardCharsets.UTF_8).length).isLessThan(75);
-            assertThat(Names.shown(name)).doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]");
+            assertThat(Names.printable(name)).doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]");
         }
     }
 

@@ -22,7 +22,7 @@ class SevenZipTest {
     @Test
     void anAnswerIsFound() throws IOException {
         assertThat(handed("zk ls /\n".getBytes(UTF_8), SevenZMethod.LZMA2, null))
-                .isEqualTo(Handed.Text.of("zk ls /\n"));
+                .isEqualTo(SubmittedAnswer.Text.of("zk ls /\n"));
     }
 
     @Test
@@ -39,7 +39,7 @@ class SevenZipTest {
                 .contains("more than 32 MiB");
     }
 
-    private Handed handed(byte[] content, SevenZMethod method, char @Nullable [] password) throws IOException {
+    private SubmittedAnswer handed(byte[] content, SevenZMethod method, char @Nullable [] password) throws IOException {
         Path file = temp.resolve("ana.7z");
         try (SevenZOutputFile archive = new SevenZOutputFile(file.toFile(), password)) {
             archive.setContentCompression(method);

@@ -27,16 +27,16 @@ class ZipIntakeTest {
 
     @Test
     void takesAnExerciseFromItsPathWithAndWithoutATopFolder() throws IOException {
-        assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", ANSWER))).isEqualTo(Handed.Text.of(ANSWER));
+        assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", ANSWER))).isEqualTo(SubmittedAnswer.Text.of(ANSWER));
         assertThat(handed(Zips.zip()
                         .with("homework-main/", "")
                         .with("homework-main/README.md", "")
                         .with("homework-main/zookeeper/", "")
                         .with("homework-main/zookeeper/tree.jsh", ANSWER)
                         .with("__MACOSX/homework-main/._zookeeper", "")))
-                .isEqualTo(Handed.Text.of(ANSWER));
-        assertThat(handed(Zips.zip().with("./zookeeper/tree.jsh", ANSWER))).isEqualTo(Handed.Text.of(ANSWER));
-        assertThat(handed(Zips.zip().with("zookeeper\\tree.jsh", ANSWER))).isEqualTo(Handed.Text.of(ANSWER));
+                .isEqualTo(SubmittedAnswer.Text.of(ANSWER));
+        assertThat(handed(Zips.zip().with("./zookeeper/tree.jsh", ANSWER))).isEqualTo(SubmittedAnswer.Text.of(ANSWER));
+        assertThat(handed(Zips.zip().with("zookeeper\\tree.jsh", ANSWER))).isEqualTo(SubmittedAnswer.Text.of(ANSWER));
     }
 
     @Test
@@ -60,27 +60,27 @@ class ZipIntakeTest {
     void theSameNameTwiceIsNotChosenFrom() throws IOException {
         assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", "1").with("zookeeper/tree.jsh", "2")))
                 .isEqualTo(
-                        new Handed.Unopened(
+                        new SubmittedAnswer.Unopened(
                                 "There is more than one zookeeper/tree: zookeeper/tree.jsh, zookeeper/tree.jsh. Keep one of them; if they are different people's, give the folder around them by itself."));
         assertThat(handed(Zips.zip().with("zookeeper/tree.jsh", "1").with("Zookeeper/TREE.java", "2")))
                 .isEqualTo(
-                        new Handed.Unopened(
+                        new SubmittedAnswer.Unopened(
                                 "There is more than one zookeeper/tree: Zookeeper/TREE.java, zookeeper/tree.jsh. Keep one of them; if they are different people's, give the folder around them by itself."));
     }
 
     @Test
     void linksAndDevicesInAZipAreRefused() throws IOException {
         assertThat(handed(Zips.zip().withLink("zookeeper/tree.jsh", "/etc/passwd")))
-                .isEqualTo(new Handed.Refused("zookeeper/tree.jsh is a link, where a file should be."));
+                .isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is a link, where a file should be."));
         assertThat(handed(Zips.zip().withLink("zookeeper", "/etc")))
-                .isEqualTo(new Handed.Unopened("zookeeper is a link, where a folder should be."));
+                .isEqualTo(new SubmittedAnswer.Unopened("zookeeper is a link, where a folder should be."));
         assertThat(handed(Zips.zip().withMode("zookeeper/tree.jsh", 0020666)))
-                .isEqualTo(new Handed.Refused(
+                .isEqualTo(new SubmittedAnswer.Refused(
                         "zookeeper/tree.jsh is neither a file nor a folder, where a file should be."));
         assertThat(handed(Zips.zip().withMode("zookeeper/tree.jsh", UnixStat.DIR_FLAG | 0755)))
-                .isEqualTo(new Handed.Refused("zookeeper/tree.jsh is a folder, where a file should be."));
+                .isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is a folder, where a file should be."));
         assertThat(handed(Zips.zip().with("zookeeper/tree.jsh/x", "")))
-                .isEqualTo(new Handed.Refused("zookeeper/tree.jsh is a folder, where a file should be."));
+                .isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is a folder, where a file should be."));
     }
 
     @Test
@@ -91,7 +91,7 @@ class ZipIntakeTest {
                 .bytes();
 
         assertThat(bomb).hasSizeLessThan(200_000);
-        assertThat(handed(bomb)).isEqualTo(new Handed.Refused("zookeeper/tree.jsh is larger than 256 KiB."));
+        assertThat(handed(bomb)).isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is larger than 256 KiB."));
     }
 
     @Test
@@ -101,7 +101,7 @@ class ZipIntakeTest {
         int directory = directoryOf(bomb);
         ByteBuffer.wrap(bomb).order(ByteOrder.LITTLE_ENDIAN).putInt(directory + 24, 10);
 
-        assertThat(handed(bomb)).isEqualTo(new Handed.Refused("zookeeper/tree.jsh is larger than 256 KiB."));
+        assertThat(handed(bomb)).isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is larger than 256 KiB."));
     }
 
     @Test
@@ -111,7 +111,7 @@ class ZipIntakeTest {
             zips.with("f" + file, "");
         }
 
-        assertThat(handed(zips)).isEqualTo(new Handed.Unopened("The zip holds more than 10000 files."));
+        assertThat(handed(zips)).isEqualTo(new SubmittedAnswer.Unopened("The zip holds more than 10000 files."));
     }
 
     @Test
@@ -121,7 +121,8 @@ class ZipIntakeTest {
             zips.withExtra("f" + file, 60_000);
         }
 
-        assertThat(handed(zips)).isEqualTo(new Handed.Unopened("The zip says more than 3 MiB about its files."));
+        assertThat(handed(zips))
+                .isEqualTo(new SubmittedAnswer.Unopened("The zip says more than 3 MiB about its files."));
     }
 
     @Test
@@ -131,7 +132,8 @@ class ZipIntakeTest {
             zips.with(file + "f".repeat(60_000), "");
         }
 
-        assertThat(handed(zips)).isEqualTo(new Handed.Unopened("The zip says more than 3 MiB about its files."));
+        assertThat(handed(zips))
+                .isEqualTo(new SubmittedAnswer.Unopened("The zip says more than 3 MiB about its files."));
     }
 
     @Test
@@ -142,7 +144,7 @@ class ZipIntakeTest {
         }
 
         assertThat(opened(file, EXERCISES).exercises().get(TREE))
-                .isEqualTo(new Handed.Unopened("alice.zip is larger than 32 MiB."));
+                .isEqualTo(new SubmittedAnswer.Unopened("alice.zip is larger than 32 MiB."));
     }
 
     @Test
@@ -150,7 +152,8 @@ class ZipIntakeTest {
         byte[] locked = Zips.zip().with("zookeeper/tree.jsh", ANSWER).bytes();
         locked[directoryOf(locked) + 8] |= 1;
 
-        assertThat(handed(locked)).isEqualTo(new Handed.Refused("zookeeper/tree.jsh is locked with a password."));
+        assertThat(handed(locked))
+                .isEqualTo(new SubmittedAnswer.Refused("zookeeper/tree.jsh is locked with a password."));
     }
 
     @Test
@@ -166,7 +169,7 @@ class ZipIntakeTest {
         byte[] whole = Zips.zip().with("zookeeper/tree.jsh", ANSWER).bytes();
 
         assertThat(handed(java.util.Arrays.copyOf(whole, whole.length - 30)))
-                .isEqualTo(new Handed.Unopened(
+                .isEqualTo(new SubmittedAnswer.Unopened(
                         "The zip cannot be read: it is damaged, or not all of it has arrived. Pack it anew."));
         assertThat(found(Zips.zip().bytes())).isEmpty();
     }
@@ -187,9 +190,10 @@ class ZipIntakeTest {
                 damaged[2 + random.nextInt(damaged.length - 2)] = (byte) random.nextInt(256);
             }
             assertThat(found(damaged)
-                            .filter(handed -> !(handed instanceof Handed.Refused || handed instanceof Handed.Unopened)))
+                            .filter(handed -> !(handed instanceof SubmittedAnswer.Refused
+                                    || handed instanceof SubmittedAnswer.Unopened)))
                     .as("trial %d", trial)
-                    .isIn(Optional.empty(), Optional.of(Handed.Text.of(ANSWER.repeat(20))));
+                    .isIn(Optional.empty(), Optional.of(SubmittedAnswer.Text.of(ANSWER.repeat(20))));
         }
     }
 
@@ -219,15 +223,15 @@ class ZipIntakeTest {
         return new String(zip, StandardCharsets.ISO_8859_1).indexOf("PK\1\2");
     }
 
-    private Handed handed(Zips zip) throws IOException {
+    private SubmittedAnswer handed(Zips zip) throws IOException {
         return handed(zip.bytes());
     }
 
-    private Handed handed(byte[] zip) throws IOException {
+    private SubmittedAnswer handed(byte[] zip) throws IOException {
         return found(zip).orElseThrow();
     }
 
-    private Optional<Handed> found(byte[] zip) throws IOException {
+    private Optional<SubmittedAnswer> found(byte[] zip) throws IOException {
         return Optional.ofNullable(intake(zip).exercises().get(TREE));
     }
 
@@ -236,7 +240,7 @@ class ZipIntakeTest {
     }
 
     private static Intake opened(Path submission, List<String> exercises) {
-        return Intakes.ofOneEach(List.of(submission), exercises, EXERCISES, KnownLearners.NONE)
+        return Intakes.ofSingleSubmissions(List.of(submission), exercises, EXERCISES, KnownLearners.NONE)
                 .learners()
                 .get(0);
     }

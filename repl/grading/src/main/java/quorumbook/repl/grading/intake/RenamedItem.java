@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 
 /** A submitted file or folder under another name, such as the name that it had before a course site added a prefix. */
-record Renamed(String name, Item item) implements Item {
+record RenamedItem(String name, Item item) implements Item {
     @Override
-    public String shown() {
-        return item.shown();
+    public String displayPath() {
+        return item.displayPath();
     }
 
     @Override

@@ -3,7 +3,7 @@ package quorumbook.repl.grading.intake;
 import quorumbook.repl.file.Sha256;
 
 /** The content of one learner's submission for one exercise: a text, or the reason why there is none. */
-public sealed interface Handed {
+public sealed interface SubmittedAnswer {
     /** A message that explains why this cannot be judged; empty for a text. */
     String why();
 
@@ -12,7 +12,7 @@ public sealed interface Handed {
      *
      * @param sha256 the hash of the text in UTF-8, in hexadecimal digits
      */
-    record Text(String text, String sha256) implements Handed {
+    record Text(String text, String sha256) implements SubmittedAnswer {
         static Text of(String text) {
             return new Text(text, Sha256.of(text));
         }
@@ -24,14 +24,14 @@ public sealed interface Handed {
     }
 
     /** A file for this exercise that is not usable as text. Only the learner can correct it. */
-    record Refused(String why) implements Handed {}
+    record Refused(String why) implements SubmittedAnswer {}
 
     /**
      * A file that may or may not be an answer, such as a truncated zip or a file with a similar name. Only the learner can correct it. It
      * does not replace an earlier hand-in.
      */
-    record Unopened(String why) implements Handed {}
+    record Unopened(String why) implements SubmittedAnswer {}
 
     /** A file that this machine could not read. Its content is unknown, and the failure does not count against the learner. */
-    record Unread(String why) implements Handed {}
+    record Unread(String why) implements SubmittedAnswer {}
 }

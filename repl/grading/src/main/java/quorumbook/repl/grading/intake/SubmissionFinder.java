@@ -25,58 +25,59 @@ import java.util.stream.Stream;
 import quorumbook.repl.file.Sha256;
 
 /** Finds the learners in the paths that {@code grade} was given, and reads each learner's submission. */
-final class Submitters {
+final class SubmissionFinder {
     private final Collection<String> exercises;
-    private final Collection<String> known;
+    private final Collection<String> knownExercises;
     private final KnownLearners knownLearners;
 
     private final SubmissionDetector detector;
     private final List<String> remarks = new ArrayList<>();
 
     /** Sorted by path, so that a learner's key does not depend on the order of the command's arguments. */
-    private final Map<Path, Intake> opened = new TreeMap<>();
+    private final Map<Path, Intake> intakesByPath = new TreeMap<>();
 
     /** The submissions in each folder that was one of several arguments and has answers of at most one learner. */
-    private final Set<Path> alone = new HashSet<>();
+    private final Set<Path> loneSubmissions = new HashSet<>();
 
     /** The files in course sites' downloads, grouped by site and learner key. */
     private final Map<String, List<Upload>> uploads = new TreeMap<>();
 
-    Submitters(Collection<String> exercises, Collection<String> known, KnownLearners knownLearners) {
+    SubmissionFinder(Collection<String> exercises, Collection<String> knownExercises, KnownLearners knownLearners) {
         this.exercises = exercises;
-        this.known = known;
+        this.knownExercises = knownExercises;
         this.knownLearners = knownLearners;
 
-        this.detector = new SubmissionDetector(known);
+        this.detector = new SubmissionDetector(knownExercises);
     }
 
-    Intakes open(List<Path> submissions, boolean oneEach) {
+    Intakes open(List<Path> submissions, boolean isEachOneSubmission) {
         List<DiskItem> given = submissions.stream()
-                .map(Submitters::realItem)
+                .map(SubmissionFinder::realItem)
                 .distinct()
                 .sorted(Comparator.comparing(DiskItem::path))
                 .toList();
         for (DiskItem each : given) {
-            if (!oneEach && isOutput(each)) {
-                remarks.add(Names.shown(each.name()) + " is what an earlier run wrote, and is not taken.");
-            } else if (oneEach || !openAsClass(each, given.size() > 1)) {
+            if (!isEachOneSubmission && isOutput(each)) {
+                remarks.add(Names.printable(each.name()) + " is what an earlier run wrote, and is not taken.");
+            } else if (isEachOneSubmission || !openAsClass(each, given.size() > 1)) {
                 Item item = asSubmission(each);
-                open(each.path(), owner(item), List.of(item));
+                open(each.path(), learnerName(item), List.of(item));
             }
         }
         Set<String> taken = new HashSet<>();
         uploads.forEach((id, all) -> {
-            List<Upload> own = latest(all);
-            String key = knownLearners.keyOf(own);
+            List<Upload> learnerFiles = latest(all);
+            String key = knownLearners.keyOf(learnerFiles);
             // If two learners match the same key of an earlier run, the second learner gets a new key.
-            String unusedKey = taken.add(key) ? key : Names.key(own.get(0).key());
-            opened.put(place(Path.of("downloads"), id), intake(unusedKey, all));
+            String unusedKey =
+                    taken.add(key) ? key : Names.key(learnerFiles.get(0).key());
+            intakesByPath.put(syntheticPath(Path.of("downloads"), id), intake(unusedKey, all));
         });
-        List<Intake> learners =
-                limitedToExercisesInUse(new Namesakes(knownLearners::knows).withDistinctKeys(opened, alone));
+        List<Intake> learners = limitedToExercisesInUse(
+                new LearnerKeyDisambiguator(knownLearners::knows).withDistinctKeys(intakesByPath, loneSubmissions));
         Map<Path, String> keys = new HashMap<>();
         Iterator<Intake> inOrder = learners.iterator();
-        opened.keySet().forEach(path -> keys.put(path, inOrder.next().learner()));
+        intakesByPath.keySet().forEach(path -> keys.put(path, inOrder.next().learner()));
         return new Intakes(learners, remarks, keys);
     }
 
@@ -86,11 +87,11 @@ final class Submitters {
 
     private Intake intake(String key, List<Upload> all) {
         Function<List<Upload>, Intake> open = files -> Intake.of(
-                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), exercises, known);
+                key, files.get(0).identity(), files.stream().map(Upload::item).toList(), exercises, knownExercises);
         List<Upload> last = latest(all);
         Intake latest = open.apply(last)
                 .with(Collections.max(
-                        last.stream().map(Upload::sent).toList(),
+                        last.stream().map(Upload::siteUpload).toList(),
                         Comparator.comparing((SiteUpload each) -> each.id().length())
                                 .thenComparing(SiteUpload::id)));
         return last.equals(all)
@@ -116,20 +117,20 @@ final class Submitters {
     private List<Intake> limitedToExercisesInUse(List<Intake> all) {
         Set<String> inUse = all.stream()
                 .flatMap(intake -> intake.exercises().entrySet().stream()
-                        .filter(each -> !(each.getValue() instanceof Handed.Unopened)
+                        .filter(each -> !(each.getValue() instanceof SubmittedAnswer.Unopened)
                                 || Collections.frequency(intake.exercises().values(), each.getValue()) == 1))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         boolean isWholeCourse =
-                known.stream().allMatch(id -> exercises.contains(id) || id.endsWith(AnswerName.ALL_STAGES));
+                knownExercises.stream().allMatch(id -> exercises.contains(id) || id.endsWith(AnswerName.ALL_STAGES));
         return inUse.isEmpty() || !isWholeCourse
                 ? all
-                : all.stream().map(intake -> intake.only(inUse)).toList();
+                : all.stream().map(intake -> intake.withOnlyExercises(inUse)).toList();
     }
 
     private static DiskItem realItem(Path submission) {
         try {
-            return DiskItem.given(submission);
+            return DiskItem.fromCommandLine(submission);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "There is no file or folder " + submission
@@ -139,7 +140,7 @@ final class Submitters {
     }
 
     /** Opens the path as a class's submissions. Returns false if it is a single learner's submission. */
-    private boolean openAsClass(DiskItem given, boolean besideOthers) {
+    private boolean openAsClass(DiskItem given, boolean isOneOfSeveral) {
         try {
             if (given.kind() == Item.Kind.FOLDER) {
                 if (openAsDownload(given.path(), unwrapped(given))) {
@@ -149,7 +150,7 @@ final class Submitters {
                 if (detector.isOneSubmission(inside)) {
                     return false;
                 }
-                warnIfSmall(given, inside, openEach(given.path(), inside), besideOthers);
+                warnIfFewLearners(given, inside, openEach(given.path(), inside), isOneOfSeveral);
                 return true;
             }
             if (given.kind() != Item.Kind.FILE || !Archives.isZip(given.name())) {
@@ -158,17 +159,18 @@ final class Submitters {
             // The zip stays open, because its uploads are read after all paths were searched. It is in memory, so it
             // needs no closing.
             Zip zip = Zip.open(given.bytes(Zip.MAX_BYTES));
-            zip.names().remark(Names.shown(given.name())).ifPresent(remarks::add);
+            zip.names().remark(Names.printable(given.name())).ifPresent(remarks::add);
             List<Item> inside = unwrapped(zip.root());
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }
             // If this zip is one of several arguments, it may be one learner's upload, and must not create results for
             // other learners.
-            if (besideOthers || detector.isOneSubmission(inside) || !detector.shareAnExercise(visible(inside))) {
+            if (isOneOfSeveral || detector.isOneSubmission(inside) || !detector.shareAnExercise(visible(inside))) {
                 return false;
             }
-            remarks.add(Names.shown(given.name()) + " was read as a whole class. If it is one learner's, add --one.");
+            remarks.add(
+                    Names.printable(given.name()) + " was read as a whole class. If it is one learner's, add --one.");
             openEach(given.path(), inside);
             return true;
         } catch (IOException e) {
@@ -203,7 +205,7 @@ final class Submitters {
                                     upload.identity().site() + " " + upload.key(), any -> new ArrayList<>())
                             .add(upload));
             remarks.addAll(found.remarks());
-            openEach(place, found.others());
+            openEach(place, found.otherEntries());
         });
         return download.isPresent();
     }
@@ -215,15 +217,15 @@ final class Submitters {
             Item item = child instanceof DiskItem onDisk ? asSubmission(onDisk.asRoot()) : child;
             if (isOutput(child)) {
                 remarks.add("%s in %s is what an earlier run wrote, and is not taken."
-                        .formatted(Names.shown(child.name()), Names.shown(group.toString())));
+                        .formatted(Names.printable(child.name()), Names.printable(group.toString())));
             } else if (mayBeSubmission(item)) {
                 // Characters that this JVM cannot decode become U+FFFD, so different names may look equal. Keep such
                 // entries separate.
-                String owner = owner(item) + (child.name().indexOf('\ufffd') < 0 ? "" : "/" + byOwner.size());
+                String owner = learnerName(item) + (child.name().indexOf('\ufffd') < 0 ? "" : "/" + byOwner.size());
                 byOwner.computeIfAbsent(owner, any -> new ArrayList<>()).add(item);
             } else {
                 remarks.add("%s in %s is no submission, and is not taken."
-                        .formatted(Names.shown(child.name()), Names.shown(group.toString())));
+                        .formatted(Names.printable(child.name()), Names.printable(group.toString())));
             }
         }
         List<Path> places = new ArrayList<>();
@@ -231,10 +233,14 @@ final class Submitters {
             // Two archives with the same base name may be two people's. Each key retains its extension (except .zip),
             // as in Quorumbook's first release.
             boolean keepSeparate = items.size() > 1 && items.stream().allMatch(item -> Archives.isArchive(item.name()));
-            for (List<Item> own : keepSeparate ? items.stream().map(List::of).toList() : List.of(items)) {
-                Item first = own.get(0);
-                Path place = first instanceof DiskItem onDisk ? onDisk.path() : place(group, first.name());
-                open(place, keepSeparate && !Archives.isZip(first.name()) ? first.name() : owner(first), own);
+            for (List<Item> learnerFiles :
+                    keepSeparate ? items.stream().map(List::of).toList() : List.of(items)) {
+                Item first = learnerFiles.get(0);
+                Path place = first instanceof DiskItem onDisk ? onDisk.path() : syntheticPath(group, first.name());
+                open(
+                        place,
+                        keepSeparate && !Archives.isZip(first.name()) ? first.name() : learnerName(first),
+                        learnerFiles);
                 places.add(place);
             }
         }
@@ -242,20 +248,20 @@ final class Submitters {
     }
 
     private boolean mayBeSubmission(Item item) {
-        AnswerName name = AnswerName.of(item.name(), "", known);
+        AnswerName name = AnswerName.of(item.name(), "", knownExercises);
         return item.kind() != Item.Kind.FILE
                 || Archives.isArchive(item.name())
                 || name.form() == AnswerName.Form.CODE
                 || name.exercise().isPresent();
     }
 
-    private String owner(Item item) {
+    private String learnerName(Item item) {
         if (item.kind() != Item.Kind.FILE) {
             return item.name();
         }
         return Archives.isArchive(item.name())
-                ? Archives.withoutEnding(item.name())
-                : AnswerName.owner(item.name(), known);
+                ? Archives.withoutExtension(item.name())
+                : AnswerName.learnerName(item.name(), knownExercises);
     }
 
     private void open(Path place, String owner, List<Item> items) {
@@ -272,31 +278,33 @@ final class Submitters {
                         && items.get(0).kind() == Item.Kind.FILE
                 ? firstReleaseKey
                 : Names.key(name);
-        Intake intake = Intake.of(key, Identity.named(name), items, exercises, known);
-        opened.put(
+        Intake intake = Intake.of(key, Identity.named(name), items, exercises, knownExercises);
+        intakesByPath.put(
                 place,
                 key.equals(name)
                         ? intake
-                        : intake.withKey(key, "Handed in as '" + Names.shown(name) + "', called " + key + " here."));
+                        : intake.withKey(
+                                key, "Handed in as '" + Names.printable(name) + "', called " + key + " here."));
     }
 
-    private void warnIfSmall(DiskItem given, List<Item> inside, List<Path> learners, boolean besideOthers) {
-        List<Item> answering = visible(inside).stream()
+    private void warnIfFewLearners(DiskItem given, List<Item> inside, List<Path> learners, boolean isOneOfSeveral) {
+        List<Item> itemsWithAnswers = visible(inside).stream()
                 .filter(item -> detector.containsAnswers(item)
-                        || AnswerName.of(item.name(), "", known).form() == AnswerName.Form.CODE)
+                        || AnswerName.of(item.name(), "", knownExercises).form() == AnswerName.Form.CODE)
                 .limit(2)
                 .toList();
-        if (answering.size() < 2) {
-            String only =
-                    answering.isEmpty() ? "" : Names.shown(answering.get(0).name());
+        if (itemsWithAnswers.size() < 2) {
+            String only = itemsWithAnswers.isEmpty()
+                    ? ""
+                    : Names.printable(itemsWithAnswers.get(0).name());
             remarks.add(
-                    answering.isEmpty()
+                    itemsWithAnswers.isEmpty()
                             ? "%s was read as a whole class, but nobody has handed in answers. If it is one learner's, add --one."
-                                    .formatted(Names.shown(given.name()))
+                                    .formatted(Names.printable(given.name()))
                             : "%s was read as a whole class, but only %s has handed in answers. If it is one learner's, add --one; if the class is in %s, give that."
-                                    .formatted(Names.shown(given.name()), only, only));
-            if (besideOthers) {
-                alone.addAll(learners);
+                                    .formatted(Names.printable(given.name()), only, only));
+            if (isOneOfSeveral) {
+                loneSubmissions.addAll(learners);
             }
         }
     }
@@ -305,20 +313,20 @@ final class Submitters {
     private Item asSubmission(DiskItem item) {
         if (item.kind() != Item.Kind.FILE
                 || Archives.isArchive(item.name())
-                || AnswerName.of(item.name(), "", known).form() != AnswerName.Form.OTHER
+                || AnswerName.of(item.name(), "", knownExercises).form() != AnswerName.Form.OTHER
                 || item.name().matches("(?is).*\\.(xlsx|ods|pptx)")) {
             return item;
         }
         try (InputStream in = Files.newInputStream(item.path(), LinkOption.NOFOLLOW_LINKS)) {
-            return Archives.beginsAsZip(in.readNBytes(4)) ? new Renamed(item.name() + ".zip", item) : item;
+            return Archives.beginsAsZip(in.readNBytes(4)) ? new RenamedItem(item.name() + ".zip", item) : item;
         } catch (IOException e) {
-            return new Renamed(
+            return new RenamedItem(
                     item.name() + ".zip", item); // the error is reported when the file is opened as an archive
         }
     }
 
     /** A synthetic path for a submission that is inside an archive or a download, and so has no path of its own. */
-    private static Path place(Path group, String name) {
+    private static Path syntheticPath(Path group, String name) {
         try {
             return group.resolve(name.replaceAll("[/\\\\]", "_"));
         } catch (InvalidPathException e) {
