@@ -65,15 +65,15 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
         // Retry an answer if only the lesson's example commands did not behave as expected. On a busy machine a correct
         // command can fail once, such as the first request to a server that is still starting. A wrong command fails
         // the second time too.
-        Queue<Answer> again = new ConcurrentLinkedQueue<>();
+        Queue<Answer> toRetry = new ConcurrentLinkedQueue<>();
         grade(answers, result -> {
             if (result.isAsDeclared() && !result.withLessonLinesCompared().isAsDeclared()) {
-                again.add(result.answer());
+                toRetry.add(result.answer());
             } else {
                 listener.accept(result);
             }
         });
-        grade(List.copyOf(again), listener);
+        grade(List.copyOf(toRetry), listener);
     }
 
     private void buildArchives(List<Answer> answers) {
