@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 public final class Chunk {
     static final int MAX_BYTES = 512 * 1024;
-    private static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
+    private static final int HEADER_BYTES = Long.BYTES + 2 * Integer.BYTES;
 
     private Chunk() {}
 
@@ -29,7 +29,7 @@ public final class Chunk {
                 .mapToObj(index -> {
                     int from = index * MAX_BYTES;
                     int length = Math.min(MAX_BYTES, message.length - from);
-                    return ByteBuffer.allocate(HEADER + length)
+                    return ByteBuffer.allocate(HEADER_BYTES + length)
                             .putLong(id)
                             .putInt(index)
                             .putInt(count)
@@ -49,7 +49,7 @@ public final class Chunk {
          * @throws IOException if the bytes are too short to be a chunk
          */
         public Optional<byte[]> add(byte[] chunk) throws IOException {
-            if (chunk.length < HEADER) {
+            if (chunk.length < HEADER_BYTES) {
                 throw new IOException("the record is too short");
             }
             ByteBuffer header = ByteBuffer.wrap(chunk);
@@ -61,7 +61,7 @@ public final class Chunk {
             }
             incomplete.remove(id);
             ByteArrayOutputStream message = new ByteArrayOutputStream();
-            chunks.values().forEach(each -> message.write(each, HEADER, each.length - HEADER));
+            chunks.values().forEach(each -> message.write(each, HEADER_BYTES, each.length - HEADER_BYTES));
             return Optional.of(message.toByteArray());
         }
     }

@@ -20,7 +20,7 @@ public record JobResult(String job, String worker, RunRecord record, StageTimes 
         static SerialisedRun of(RunRecord run) {
             return new SerialisedRun(
                     ResultJson.write(run.result()),
-                    run.history().map(seen -> text(run.result(), seen)),
+                    run.history().map(recordedHistory -> text(run.result(), recordedHistory)),
                     run.serverLogs());
         }
 

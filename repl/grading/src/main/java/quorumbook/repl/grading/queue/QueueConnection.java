@@ -47,7 +47,7 @@ public final class QueueConnection {
     /** @throws org.apache.kafka.common.KafkaException if the address or a setting is invalid */
     public Admin admin() {
         int millis = (int) TIMEOUT.toMillis();
-        return Admin.create(with(Map.of(
+        return Admin.create(settingsWith(Map.of(
                 CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 millis,
                 CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG,
@@ -56,7 +56,7 @@ public final class QueueConnection {
 
     public Producer<String, byte[]> producer() {
         return new KafkaProducer<>(
-                with(Map.of(
+                settingsWith(Map.of(
                         ProducerConfig.ACKS_CONFIG,
                         "all",
                         ProducerConfig.LINGER_MS_CONFIG,
@@ -70,7 +70,7 @@ public final class QueueConnection {
     /** A consumer without a group, which reads from the beginning. */
     public Consumer<String, byte[]> resultConsumer() {
         return new KafkaConsumer<>(
-                with(Map.of(
+                settingsWith(Map.of(
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                         "earliest",
                         ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
@@ -84,7 +84,7 @@ public final class QueueConnection {
     /** A share consumer that holds one job at a time, and does not prefetch. */
     public ShareConsumer<String, byte[]> jobConsumer() {
         return new KafkaShareConsumer<>(
-                with(Map.of(
+                settingsWith(Map.of(
                         ConsumerConfig.GROUP_ID_CONFIG,
                         RunTopics.GROUP,
                         ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG,
@@ -99,11 +99,11 @@ public final class QueueConnection {
                 new ByteArrayDeserializer());
     }
 
-    private Map<String, Object> with(Map<String, Object> own) {
+    private Map<String, Object> settingsWith(Map<String, Object> clientSettings) {
         Map<String, Object> all = new HashMap<>(settings);
         all.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         all.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
-        all.putAll(own);
+        all.putAll(clientSettings);
         return all;
     }
 }

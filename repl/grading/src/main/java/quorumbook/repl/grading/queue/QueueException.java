@@ -14,7 +14,7 @@ import quorumbook.labs.cluster.ClusterException;
 /** A permanent failure of the queue, which a retry cannot fix. The message says what to do. */
 public final class QueueException extends ClusterException {
     private static final long serialVersionUID = 1L;
-    private static final String COPY_AGAIN = " For an embedded broker, copy its worker.properties again.";
+    private static final String COPY_AGAIN_ADVICE = " For an embedded broker, copy its worker.properties again.";
 
     public QueueException(String message) {
         super(message);
@@ -38,10 +38,10 @@ public final class QueueException extends ClusterException {
 
     private static Optional<String> advice(Throwable failure) {
         if (failure instanceof SslAuthenticationException) {
-            return Optional.of("Check the ssl settings in the file of --command-config." + COPY_AGAIN);
+            return Optional.of("Check the ssl settings in the file of --command-config." + COPY_AGAIN_ADVICE);
         }
         if (failure instanceof AuthenticationException) {
-            return Optional.of("Check the credentials in the file of --command-config." + COPY_AGAIN);
+            return Optional.of("Check the credentials in the file of --command-config." + COPY_AGAIN_ADVICE);
         }
         if (failure instanceof AuthorizationException || failure instanceof PolicyViolationException) {
             return Optional.of(
