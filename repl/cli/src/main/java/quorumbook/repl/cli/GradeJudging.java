@@ -56,7 +56,7 @@ record GradeJudging(
         PendingJobs pending =
                 new PendingJobs(tasks, resultStore, results, queue.get().version(), Clock.systemUTC());
         return queue.get().judge(pending)
-                ? Optional.of(new Judged(pending.results(), pending.spent(), Optional.empty()))
+                ? Optional.of(new Judged(pending.results(), pending.stageTimes(), Optional.empty()))
                 : Optional.empty();
     }
 

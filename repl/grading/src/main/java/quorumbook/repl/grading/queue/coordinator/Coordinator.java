@@ -16,12 +16,12 @@ import quorumbook.repl.grading.queue.RunTopics;
 
 /** Distributes the pending jobs to a queue's workers. The receipts are the only durable state, so the topics may be lost at any time. */
 public final class Coordinator {
-    private final Parts parts;
+    private final SharedState state;
     private final GraderVersion version;
     private final String folder;
 
     /** The objects that the coordinator shares with each {@link Round}. */
-    record Parts(
+    record SharedState(
             QueueConnection connection,
             PendingJobs pending,
             WorkerTable workers,
@@ -39,7 +39,7 @@ public final class Coordinator {
         void tick() {
             workers.tick();
             if (stopping.getCount() > 0) {
-                listener.progress(pending.course(workers.timeWithWorkers()), rows());
+                listener.progress(pending.progress(workers.timeWithWorkers()), rows());
             }
         }
     }
@@ -52,7 +52,7 @@ public final class Coordinator {
             String folder,
             CoordinatorListener listener) {
         CountDownLatch stopping = new CountDownLatch(1);
-        parts = new Parts(
+        state = new SharedState(
                 connection,
                 pending,
                 new WorkerTable(listener, InstantSource.system()),
@@ -71,15 +71,15 @@ public final class Coordinator {
      */
     public void run() throws IOException, InterruptedException {
         requireQueue();
-        while (parts.shouldContinue()) {
-            try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
+        while (state.shouldContinue()) {
+            try (QueueAdmin admin = new QueueAdmin(state.connection())) {
                 takeOverEarlierTopics(admin);
-                if (parts.shouldContinue()) {
-                    new Round(parts, admin, new RunTopics(version, folder, System.currentTimeMillis())).run();
+                if (state.shouldContinue()) {
+                    new Round(state, admin, new RunTopics(version, folder, System.currentTimeMillis())).run();
                 }
             } catch (KafkaException e) {
-                parts.outage().began(e);
-                parts.tick();
+                state.outage().recordFailure(e);
+                state.tick();
             }
         }
         // An exception deliberately skips deleting the topics, so that the next run can read the results that have no
@@ -89,16 +89,16 @@ public final class Coordinator {
 
     /** Makes {@link #run} return. May be called from any thread. */
     public void stop() {
-        parts.stopping().countDown();
+        state.stopping().countDown();
     }
 
     /** All workers that have sent a message, sorted by name. */
     public List<WorkerTable.Row> workers() {
-        return parts.rows();
+        return state.rows();
     }
 
     private void requireQueue() throws InterruptedException {
-        QueueConnection connection = parts.connection();
+        QueueConnection connection = state.connection();
         try (QueueAdmin admin = new QueueAdmin(connection)) {
             admin.requireShareGroups();
         } catch (KafkaException e) {
@@ -112,7 +112,7 @@ public final class Coordinator {
     private void takeOverEarlierTopics(QueueAdmin admin) throws IOException, InterruptedException {
         for (RunTopics run : ofThisFolder(admin.runsWithResults())) {
             try (ResultReader reader = new ResultReader(
-                    parts.connection(), run, new Inbox(parts.pending(), parts.workers(), parts.listener(), false))) {
+                    state.connection(), run, new Inbox(state.pending(), state.workers(), state.listener(), false))) {
                 reader.catchUp();
             }
         }
@@ -133,10 +133,10 @@ public final class Coordinator {
 
     /** Deletes the topics, which ends the run for the workers and leaves no submission on the cluster. */
     private void endRun() throws InterruptedException {
-        try (QueueAdmin admin = new QueueAdmin(parts.connection())) {
+        try (QueueAdmin admin = new QueueAdmin(state.connection())) {
             deleteTopics(admin);
         } catch (KafkaException e) {
-            parts.listener()
+            state.listener()
                     .warn("The run's topics could not be deleted (" + QueueException.reason(e)
                             + "). The next run into this folder deletes them.");
         }

@@ -23,9 +23,9 @@ final class ExhaustedJobs {
     /**
      * The pending jobs that the share group has finished. The caller must still read any unread results before it gives these jobs up.
      *
-     * @param held the ids of the jobs that the workers report they are judging
+     * @param heldJobIds the ids of the jobs that the workers report they are judging
      */
-    List<Job> candidates(List<Job> pending, Optional<QueueAdmin.Backlog> backlog, Set<String> held) {
+    List<Job> candidates(List<Job> pending, Optional<QueueAdmin.Backlog> backlog, Set<String> heldJobIds) {
         // Require the unfinished count to be zero twice: the broker computes it from two numbers that concurrent
         // acknowledgements change.
         boolean isDrained = backlog.filter(known -> known.unfinished() <= 0).isPresent();
@@ -33,10 +33,10 @@ final class ExhaustedJobs {
         wasDrained = isDrained;
         // The stored start offset is one acknowledgement behind, so it never passes the last job.
         // We know that the last job is finished only when the count of unfinished jobs is zero.
-        long below = backlog.map(QueueAdmin.Backlog::finishedBelow).orElse(0L);
+        long finishedBelow = backlog.map(QueueAdmin.Backlog::finishedBelow).orElse(0L);
         return pending.stream()
-                .filter(job -> offsets.getOrDefault(job.id(), Long.MAX_VALUE) < below
-                        || (allFinished && !held.contains(job.id())))
+                .filter(job -> offsets.getOrDefault(job.id(), Long.MAX_VALUE) < finishedBelow
+                        || (allFinished && !heldJobIds.contains(job.id())))
                 .toList();
     }
 }

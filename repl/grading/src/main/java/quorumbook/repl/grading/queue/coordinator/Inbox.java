@@ -10,19 +10,19 @@ final class Inbox implements ResultReader.Handler {
     private final PendingJobs pending;
     private final WorkerTable workers;
     private final CoordinatorListener listener;
-    private final boolean live;
+    private final boolean isCurrentRun;
 
-    /** @param live false for the topic of an earlier run, whose statuses are outdated and whose inconclusive results are retried */
-    Inbox(PendingJobs pending, WorkerTable workers, CoordinatorListener listener, boolean live) {
+    /** @param isCurrentRun false for the topic of an earlier run, whose statuses are outdated and whose inconclusive results are retried */
+    Inbox(PendingJobs pending, WorkerTable workers, CoordinatorListener listener, boolean isCurrentRun) {
         this.pending = pending;
         this.workers = workers;
         this.listener = listener;
-        this.live = live;
+        this.isCurrentRun = isCurrentRun;
     }
 
     @Override
     public void status(WorkerStatus status) {
-        if (live) {
+        if (isCurrentRun) {
             workers.update(status);
         }
     }
@@ -31,12 +31,12 @@ final class Inbox implements ResultReader.Handler {
     public void result(JobResult result) throws IOException {
         AttemptResult judged = result.record().result();
         // Drop an earlier run's result that is undecided or an infrastructure failure, so that the job is judged again.
-        if (!live && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.hasUndecidedCheck())) {
+        if (!isCurrentRun && (judged.blame() == AttemptResult.Blame.INFRASTRUCTURE || judged.hasUndecidedCheck())) {
             return;
         }
         try {
             pending.record(result).ifPresent(recorded -> {
-                workers.credit(result);
+                workers.countResult(result);
                 listener.recorded(recorded);
             });
         } catch (IllegalArgumentException e) {

@@ -29,7 +29,7 @@ final class Outage {
      *
      * @throws QueueException if the failure is permanent
      */
-    void began(KafkaException failure) throws InterruptedException {
+    void recordFailure(KafkaException failure) throws InterruptedException {
         QueueException.throwIfPermanent(failure, bootstrap);
         if (!stopping.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS) && !reported) {
             reported = true;
@@ -39,7 +39,7 @@ final class Outage {
         }
     }
 
-    void ended() {
+    void recordSuccess() {
         if (reported) {
             reported = false;
             listener.info("The queue works again.");

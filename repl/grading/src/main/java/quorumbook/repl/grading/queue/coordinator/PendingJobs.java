@@ -24,41 +24,46 @@ import quorumbook.repl.grading.store.RunRecord;
 
 /** The jobs that have no receipt yet. The first result of a job is recorded, and later ones are dropped. Not thread-safe. */
 public final class PendingJobs {
-    private static final String EXHAUSTED =
+    private static final String EXHAUSTED_MESSAGE =
             "No worker returned a result, and the queue delivers the job no more. Its workers were ended or lost their connection while they judged it. The next run of grade tries again.";
 
-    private final ReceiptResultStore ledger;
+    private final ReceiptResultStore resultStore;
     private final Results results;
     private final InstantSource clock;
     private final Map<String, Job> pending = new LinkedHashMap<>();
     private final List<AttemptResult> finished = new ArrayList<>();
-    private final int earlier;
+    private final int finishedEarlierCount;
     private StageTimes times = StageTimes.empty();
 
     /** @param results creates the results for jobs that the coordinator gives up */
     public PendingJobs(
             List<GradingTask> tasks,
-            ReceiptResultStore ledger,
+            ReceiptResultStore resultStore,
             Results results,
             GraderVersion version,
             InstantSource clock) {
-        this.ledger = ledger;
+        this.resultStore = resultStore;
         this.results = results;
         this.clock = clock;
         // Sort by cluster spec, so that a worker can reuse its servers from one job to the next.
         Map<LessonId, String> clusterSpecs = new HashMap<>();
         Comparator<GradingTask> order = Comparator.comparing((GradingTask task) -> clusterSpecs.computeIfAbsent(
                         task.exercise(),
-                        id -> ledger.content().lab(id).orElseThrow().cluster().toString()))
+                        id -> resultStore
+                                .content()
+                                .lab(id)
+                                .orElseThrow()
+                                .cluster()
+                                .toString()))
                 .thenComparing(task -> task.exercise().toString())
                 .thenComparing(GradingTask::learner);
         for (GradingTask task : tasks.stream().sorted(order).toList()) {
-            ledger.finishedInAnySandbox(task).ifPresentOrElse(finished::add, () -> {
-                Job job = Job.of(task, ledger.timeLimit(), version);
+            resultStore.finishedInAnySandbox(task).ifPresentOrElse(finished::add, () -> {
+                Job job = Job.of(task, resultStore.timeLimit(), version);
                 pending.put(job.id(), job);
             });
         }
-        earlier = finished.size();
+        finishedEarlierCount = finished.size();
     }
 
     public boolean isEmpty() {
@@ -94,26 +99,31 @@ public final class PendingJobs {
         }
         // Use the coordinator's clock. The newest receipt counts when a run is resumed, so all receipts must have times
         // from one clock.
-        AttemptResult kept = store(job, result.record().at(clock.instant()));
+        AttemptResult storedResult = store(job, result.record().at(clock.instant()));
         times = times.plus(result.spent());
-        return Optional.of(kept);
+        return Optional.of(storedResult);
     }
 
     /** Records an unknown verdict for the job, which does not count against the learner. */
     AttemptResult giveUp(Job job) throws IOException {
-        return store(job, RunRecord.withoutEvidence(results.infrastructureFailure(job.task(), EXHAUSTED, false)));
+        return store(
+                job, RunRecord.withoutEvidence(results.infrastructureFailure(job.task(), EXHAUSTED_MESSAGE, false)));
     }
 
     private AttemptResult store(Job job, RunRecord record) throws IOException {
-        ledger.keep(job.task(), record);
+        resultStore.keep(job.task(), record);
         pending.remove(job.id());
         finished.add(record.result());
         return record.result();
     }
 
-    GradingProgress course(Duration took) {
+    GradingProgress progress(Duration elapsed) {
         return new GradingProgress(
-                finished.size() + pending.size(), earlier, finished.size() - earlier, List.of(), took);
+                finished.size() + pending.size(),
+                finishedEarlierCount,
+                finished.size() - finishedEarlierCount,
+                List.of(),
+                elapsed);
     }
 
     /** The results of all finished jobs, including those of earlier runs. */
@@ -122,7 +132,7 @@ public final class PendingJobs {
     }
 
     /** The time for each stage of grading, added up over all workers. */
-    public StageTimes spent() {
+    public StageTimes stageTimes() {
         return times;
     }
 }

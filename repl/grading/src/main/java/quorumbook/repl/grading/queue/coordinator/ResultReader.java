@@ -73,13 +73,13 @@ final class ResultReader implements AutoCloseable {
      */
     void catchUp() throws IOException {
         long end = consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
-        long advanced = System.nanoTime();
+        long lastAdvancedAt = System.nanoTime();
         for (long position = consumer.position(partition); position < end; ) {
             poll();
             if (consumer.position(partition) > position) {
                 position = consumer.position(partition);
-                advanced = System.nanoTime();
-            } else if (System.nanoTime() - advanced > QueueConnection.TIMEOUT.toNanos()) {
+                lastAdvancedAt = System.nanoTime();
+            } else if (System.nanoTime() - lastAdvancedAt > QueueConnection.TIMEOUT.toNanos()) {
                 throw new KafkaException("no results arrive from " + partition);
             }
         }

@@ -23,15 +23,15 @@ final class Round {
     /** How long workers may be idle while jobs are pending. It exceeds the longest record lock that a broker allows by default. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
 
-    private final Coordinator.Parts parts;
+    private final Coordinator.SharedState state;
     private final QueueAdmin admin;
     private final RunTopics topics;
-    private long listedAt = System.nanoTime();
-    private long busyAt = System.nanoTime();
+    private long topicsLastListedAt = System.nanoTime();
+    private long lastBusyAt = System.nanoTime();
     private int pendingBefore;
 
-    Round(Coordinator.Parts parts, QueueAdmin admin, RunTopics topics) {
-        this.parts = parts;
+    Round(Coordinator.SharedState state, QueueAdmin admin, RunTopics topics) {
+        this.state = state;
         this.admin = admin;
         this.topics = topics;
     }
@@ -41,27 +41,27 @@ final class Round {
         admin.create(topics);
         ExhaustedJobs exhaustedJobs = new ExhaustedJobs(publish());
         try (ResultReader reader = new ResultReader(
-                parts.connection(), topics, new Inbox(parts.pending(), parts.workers(), parts.listener(), true))) {
+                state.connection(), topics, new Inbox(state.pending(), state.workers(), state.listener(), true))) {
             boolean usable = true;
-            while (usable && parts.shouldContinue()) {
+            while (usable && state.shouldContinue()) {
                 try {
                     collect(reader);
-                    usable = !parts.shouldContinue() || inspect(reader, exhaustedJobs);
-                    parts.outage().ended();
+                    usable = !state.shouldContinue() || checkProgress(reader, exhaustedJobs);
+                    state.outage().recordSuccess();
                 } catch (KafkaException e) {
-                    parts.outage().began(e);
-                    busyAt = System.nanoTime();
+                    state.outage().recordFailure(e);
+                    lastBusyAt = System.nanoTime();
                 }
-                parts.tick();
+                state.tick();
             }
         }
     }
 
     private Map<String, Long> publish() throws InterruptedException {
-        Producer<String, byte[]> producer = parts.connection().producer();
+        Producer<String, byte[]> producer = state.connection().producer();
         try {
             Map<String, Future<RecordMetadata>> sent = new HashMap<>();
-            for (Job job : parts.pending().jobs()) {
+            for (Job job : state.pending().jobs()) {
                 Future<RecordMetadata> stored = producer.send(job.toRecord(topics));
                 if (stored.isDone()) {
                     // Throw at once if the send has already failed. Without a broker, each further send would block for
@@ -82,47 +82,49 @@ final class Round {
 
     private void collect(ResultReader reader) throws IOException {
         long began = System.nanoTime();
-        while (parts.shouldContinue() && !hasPassed(TICK, began)) {
+        while (state.shouldContinue() && !hasPassed(TICK, began)) {
             reader.poll();
         }
     }
 
     /** Gives up the jobs that have reached their delivery limit. Returns false if the remaining jobs must be published again. */
-    private boolean inspect(ResultReader reader, ExhaustedJobs exhaustedJobs) throws IOException, InterruptedException {
+    private boolean checkProgress(ResultReader reader, ExhaustedJobs exhaustedJobs)
+            throws IOException, InterruptedException {
         if (!admin.runs().contains(topics)) {
-            return !hasPassed(MISSING_TOPIC_TIMEOUT, listedAt) || republish("The run's topics are gone.");
+            return !hasPassed(MISSING_TOPIC_TIMEOUT, topicsLastListedAt)
+                    || announceRepublishing("The run's topics are gone.");
         }
-        listedAt = System.nanoTime();
-        PendingJobs pending = parts.pending();
+        topicsLastListedAt = System.nanoTime();
+        PendingJobs pending = state.pending();
         List<Job> candidates = exhaustedJobs.candidates(
-                pending.jobs(), admin.backlog(topics), parts.workers().held());
+                pending.jobs(), admin.backlog(topics), state.workers().heldJobIds());
         if (!candidates.isEmpty()) {
             reader.catchUp();
             for (Job job : candidates) {
                 if (pending.job(job.id()).isPresent()) {
-                    parts.listener().recorded(pending.giveUp(job));
+                    state.listener().recorded(pending.giveUp(job));
                 }
             }
         }
         return !isStalled()
-                || republish(
+                || announceRepublishing(
                         "Workers are idle, but the queue delivers no jobs. With fewer than three brokers, set"
                                 + " share.coordinator.state.topic.replication.factor=1 and share.coordinator.state.topic.min.isr=1 on each broker.");
     }
 
     private boolean isStalled() {
-        int left = parts.pending().jobs().size();
+        int left = state.pending().jobs().size();
         if (left != pendingBefore
-                || !parts.workers().anyPresent()
-                || !parts.workers().held().isEmpty()) {
-            busyAt = System.nanoTime();
+                || !state.workers().anyPresent()
+                || !state.workers().heldJobIds().isEmpty()) {
+            lastBusyAt = System.nanoTime();
         }
         pendingBefore = left;
-        return hasPassed(STALL_TIMEOUT, busyAt);
+        return hasPassed(STALL_TIMEOUT, lastBusyAt);
     }
 
-    private boolean republish(String why) {
-        parts.listener().warn(why + " Publishing the remaining jobs again.");
+    private boolean announceRepublishing(String why) {
+        state.listener().warn(why + " Publishing the remaining jobs again.");
         return false;
     }
 

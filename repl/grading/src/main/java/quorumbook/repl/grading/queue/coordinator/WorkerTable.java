@@ -19,7 +19,7 @@ public final class WorkerTable {
     /** A worker that sends no status for this long counts as absent. */
     static final Duration STATUS_TIMEOUT = WorkerStatus.INTERVAL.multipliedBy(4);
 
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final CoordinatorListener listener;
     private final InstantSource clock;
@@ -66,7 +66,7 @@ public final class WorkerTable {
         worker.jobs = status.jobs();
     }
 
-    void credit(JobResult result) {
+    void countResult(JobResult result) {
         Entry worker = entry(printable(result.worker()));
         worker.judged++;
         if (result.record().result().engine().sandbox().equals(Engine.NO_SANDBOX)) {
@@ -96,7 +96,7 @@ public final class WorkerTable {
     }
 
     /** The ids of the jobs that the workers report they are judging. */
-    Set<String> held() {
+    Set<String> heldJobIds() {
         return workers.values().stream().flatMap(worker -> worker.jobs.stream()).collect(Collectors.toSet());
     }
 
@@ -126,6 +126,6 @@ public final class WorkerTable {
     /** Sanitises the name, because it comes from another machine and is shown in a progress line that is redrawn. */
     private static String printable(String name) {
         String clean = name.replaceAll("[^\\p{L}\\p{N}._-]", "?");
-        return clean.substring(0, Math.min(clean.length(), LONGEST_NAME));
+        return clean.substring(0, Math.min(clean.length(), MAX_NAME_LENGTH));
     }
 }

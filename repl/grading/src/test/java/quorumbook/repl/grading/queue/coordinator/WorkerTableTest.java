@@ -30,10 +30,10 @@ class WorkerTableTest {
     void aSilentWorkerHoldsNoJobs() {
         table.update(new WorkerStatus("pc-1", 2, List.of("job"), Optional.empty()));
         pass(WorkerTable.STATUS_TIMEOUT.toSeconds());
-        assertThat(table.held()).containsExactly("job");
+        assertThat(table.heldJobIds()).containsExactly("job");
 
         pass(1);
-        assertThat(table.held()).isEmpty();
+        assertThat(table.heldJobIds()).isEmpty();
         assertThat(table.anyPresent()).isFalse();
         assertThat(events.hasSaid("pc-1 has been silent")).isTrue();
     }
