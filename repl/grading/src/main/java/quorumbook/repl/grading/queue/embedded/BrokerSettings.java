@@ -16,11 +16,11 @@ import quorumbook.labs.cluster.config.StandaloneFiles;
 record BrokerSettings(String listen, String advertised, int localPort, int controllerPort, String adminPassword) {
     static final String ADMIN = "coordinator";
 
-    String local() {
+    String localAddress() {
         return "127.0.0.1:" + localPort;
     }
 
-    Map<String, String> with(Credentials credentials) {
+    Map<String, String> brokerProperties(Credentials credentials) {
         Map<String, String> all = new HashMap<>(listeners());
         all.putAll(security(credentials));
         // Heartbeats are frequent, because a worker gets its first job only after one or two of them.
@@ -34,9 +34,9 @@ record BrokerSettings(String listen, String advertised, int localPort, int contr
         String controller = "127.0.0.1:" + controllerPort;
         return Map.of(
                 "listeners",
-                "WORKERS://%s,LOCAL://%s,CONTROLLER://%s".formatted(listen, local(), controller),
+                "WORKERS://%s,LOCAL://%s,CONTROLLER://%s".formatted(listen, localAddress(), controller),
                 "advertised.listeners",
-                "WORKERS://%s,LOCAL://%s,CONTROLLER://%s".formatted(advertised, local(), controller),
+                "WORKERS://%s,LOCAL://%s,CONTROLLER://%s".formatted(advertised, localAddress(), controller),
                 "listener.security.protocol.map",
                 "WORKERS:SASL_SSL,LOCAL:SASL_SSL,CONTROLLER:SASL_SSL",
                 "inter.broker.listener.name",
@@ -48,7 +48,7 @@ record BrokerSettings(String listen, String advertised, int localPort, int contr
     }
 
     private Map<String, String> security(Credentials credentials) {
-        String admin = Credentials.login(
+        String admin = Credentials.jaasConfig(
                 "username=\"%1$s\" password=\"%2$s\" user_%1$s=\"%2$s\"".formatted(ADMIN, adminPassword));
         Map<String, String> all = new HashMap<>(Map.of(
                 "sasl.enabled.mechanisms",
@@ -62,7 +62,7 @@ record BrokerSettings(String listen, String advertised, int localPort, int contr
                 "listener.name.controller.plain.sasl.jaas.config",
                 admin,
                 "listener.name.workers.plain.sasl.jaas.config",
-                Credentials.login("user_%s=\"%s\"".formatted(Credentials.WORKER, credentials.workerPassword())),
+                Credentials.jaasConfig("user_%s=\"%s\"".formatted(Credentials.WORKER, credentials.workerPassword())),
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users",

@@ -63,13 +63,13 @@ record Credentials(Path folder, String keyStorePassword, String workerPassword, 
         return Map.of(
                 "security.protocol", "SASL_SSL",
                 "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", login("username=\"%s\" password=\"%s\"".formatted(user, password)),
+                "sasl.jaas.config", jaasConfig("username=\"%s\" password=\"%s\"".formatted(user, password)),
                 "ssl.endpoint.identification.algorithm", "",
                 "ssl.truststore.type", "PEM",
                 "ssl.truststore.certificates", certificate);
     }
 
-    static String login(String options) {
+    static String jaasConfig(String options) {
         return "org.apache.kafka.common.security.plain.PlainLoginModule required " + options + ";";
     }
 

@@ -38,15 +38,15 @@ public final class EmbeddedBroker implements AutoCloseable {
     private final StandaloneBroker process;
     private final BrokerSettings settings;
     private final Credentials credentials;
-    private final List<PortClaim> claims;
+    private final List<PortClaim> portClaims;
     private int restarts;
 
     private EmbeddedBroker(
-            StandaloneBroker process, BrokerSettings settings, Credentials credentials, List<PortClaim> claims) {
+            StandaloneBroker process, BrokerSettings settings, Credentials credentials, List<PortClaim> portClaims) {
         this.process = process;
         this.settings = settings;
         this.credentials = credentials;
-        this.claims = claims;
+        this.portClaims = portClaims;
     }
 
     /**
@@ -56,13 +56,14 @@ public final class EmbeddedBroker implements AutoCloseable {
      */
     public static EmbeddedBroker start(AppContext app, ListenOptions listen) throws InterruptedException {
         Credentials credentials = credentials(app.places().state().resolve("queue"));
-        List<PortClaim> claims = List.of(PortClaim.onFreePort(new Random()), PortClaim.onFreePort(new Random()));
+        List<PortClaim> portClaims = List.of(PortClaim.onFreePort(new Random()), PortClaim.onFreePort(new Random()));
         EmbeddedBroker broker;
         try {
-            BrokerSettings settings = settings(listen, claims);
-            broker = new EmbeddedBroker(app.startBroker(settings.with(credentials)), settings, credentials, claims);
+            BrokerSettings settings = settings(listen, portClaims);
+            broker = new EmbeddedBroker(
+                    app.startBroker(settings.brokerProperties(credentials)), settings, credentials, portClaims);
         } catch (RuntimeException e) {
-            claims.forEach(PortClaim::close);
+            portClaims.forEach(PortClaim::close);
             throw e;
         }
         try {
@@ -86,7 +87,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /** Creates the settings. First binds the workers' port as a test, because the broker would report a port in use only in its log. */
-    private static BrokerSettings settings(ListenOptions listen, List<PortClaim> claims) {
+    private static BrokerSettings settings(ListenOptions listen, List<PortClaim> portClaims) {
         int wanted = listen.port().orElse(DEFAULT_PORT);
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(listen.address(), wanted));
@@ -94,8 +95,8 @@ public final class EmbeddedBroker implements AutoCloseable {
             return new BrokerSettings(
                     listen.urlHost() + port,
                     listen.host(Optional.empty()) + port,
-                    claims.get(0).port(),
-                    claims.get(1).port(),
+                    portClaims.get(0).port(),
+                    portClaims.get(1).port(),
                     Secrets.create());
         } catch (IOException e) {
             throw new QueueException(
@@ -166,7 +167,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** The coordinator's connection, with administrator rights. */
     public QueueConnection connection() {
         return new QueueConnection(
-                settings.local(), credentials.clientSettings(BrokerSettings.ADMIN, settings.adminPassword()));
+                settings.localAddress(), credentials.clientSettings(BrokerSettings.ADMIN, settings.adminPassword()));
     }
 
     /** The address that workers pass to {@code --queue}. */
@@ -182,6 +183,6 @@ public final class EmbeddedBroker implements AutoCloseable {
     @Override
     public void close() {
         process.close();
-        claims.forEach(PortClaim::close);
+        portClaims.forEach(PortClaim::close);
     }
 }
