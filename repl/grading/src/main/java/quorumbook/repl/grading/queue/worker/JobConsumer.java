@@ -22,24 +22,24 @@ import quorumbook.repl.grading.queue.RunTopics;
 final class JobConsumer implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration DEFAULT_LOCK = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_LOCK_DURATION = Duration.ofSeconds(30);
     private static final Duration LONGEST_RENEWAL_INTERVAL = Duration.ofSeconds(10);
 
     private final ShareConsumer<String, byte[]> consumer;
-    private @Nullable ConsumerRecord<String, byte[]> held;
-    private Duration lock = DEFAULT_LOCK;
+    private @Nullable ConsumerRecord<String, byte[]> heldRecord;
+    private Duration lockDuration = DEFAULT_LOCK_DURATION;
 
     /** The time of the last renewal. It uses the wall clock, because {@code System.nanoTime} stops while a machine is suspended. */
-    private Instant renewed = Instant.EPOCH;
+    private Instant renewedAt = Instant.EPOCH;
 
-    private boolean answered;
-    private @Nullable Exception refusal;
+    private boolean hasBrokerAnswered;
+    private @Nullable Exception acknowledgementFailure;
 
     JobConsumer(QueueConnection connection, RunTopics run) {
         consumer = connection.jobConsumer();
         consumer.setAcknowledgementCommitCallback((offsets, failure) -> {
-            answered = true;
-            refusal = failure;
+            hasBrokerAnswered = true;
+            acknowledgementFailure = failure;
         });
         consumer.subscribe(List.of(run.jobs().topic()));
     }
@@ -50,24 +50,25 @@ final class JobConsumer implements AutoCloseable {
         if (records.isEmpty()) {
             return Optional.empty();
         }
-        held = records.iterator().next();
-        lock = consumer.acquisitionLockTimeoutMs().map(Duration::ofMillis).orElse(DEFAULT_LOCK);
-        renewed = Instant.now();
-        return Optional.of(Objects.requireNonNullElse(held.value(), new byte[0]));
+        heldRecord = records.iterator().next();
+        lockDuration =
+                consumer.acquisitionLockTimeoutMs().map(Duration::ofMillis).orElse(DEFAULT_LOCK_DURATION);
+        renewedAt = Instant.now();
+        return Optional.of(Objects.requireNonNullElse(heldRecord.value(), new byte[0]));
     }
 
     /** How often the job has been delivered, this time included. */
     int deliveries() {
-        return held().deliveryCount().orElse((short) 1);
+        return heldRecord().deliveryCount().orElse((short) 1);
     }
 
     /** How long the broker keeps a job for a member that does not renew its lock. */
-    Duration lock() {
-        return lock;
+    Duration lockDuration() {
+        return lockDuration;
     }
 
     void renewIfDue() throws InterruptedException {
-        if (sinceRenewal().toNanos() >= Math.min(lock.toNanos() / 3, LONGEST_RENEWAL_INTERVAL.toNanos())) {
+        if (sinceRenewal().toNanos() >= Math.min(lockDuration.toNanos() / 3, LONGEST_RENEWAL_INTERVAL.toNanos())) {
             renew();
         }
     }
@@ -76,11 +77,11 @@ final class JobConsumer implements AutoCloseable {
     void renew() throws InterruptedException {
         // Check the lock's age here, because the broker also confirms a renewal for a job that the group has finished
         // in the meantime.
-        if (sinceRenewal().compareTo(lock) >= 0) {
+        if (sinceRenewal().compareTo(lockDuration) >= 0) {
             throw new KafkaException(
                     "this worker was stalled for " + sinceRenewal().toSeconds() + " s");
         }
-        renewed = Instant.now();
+        renewedAt = Instant.now();
         acknowledge(AcknowledgeType.RENEW);
         // This poll returns the renewed record. It must follow the confirmation, because an earlier poll would fetch
         // another job.
@@ -91,12 +92,12 @@ final class JobConsumer implements AutoCloseable {
 
     /** The time since the last renewal, as an absolute value, because the clock may have been set back. */
     private Duration sinceRenewal() {
-        return Duration.between(renewed, Instant.now()).abs();
+        return Duration.between(renewedAt, Instant.now()).abs();
     }
 
     void finish(AcknowledgeType how) throws InterruptedException {
         acknowledge(how);
-        held = null;
+        heldRecord = null;
     }
 
     /**
@@ -104,27 +105,27 @@ final class JobConsumer implements AutoCloseable {
      * The Kafka client runs the commit callback inside {@code commitAsync}.
      */
     private void acknowledge(AcknowledgeType how) throws InterruptedException {
-        consumer.acknowledge(held(), how);
-        answered = false;
+        consumer.acknowledge(heldRecord(), how);
+        hasBrokerAnswered = false;
         Eventually.Sight<Boolean> confirmed = Eventually.look(
-                lock,
+                lockDuration,
                 () -> {
                     consumer.commitAsync();
-                    return answered;
+                    return hasBrokerAnswered;
                 },
                 Boolean::booleanValue);
         if (!confirmed.satisfied()) {
             throw new KafkaException(
-                    "the broker did not answer within " + lock.toSeconds() + " s",
+                    "the broker did not answer within " + lockDuration.toSeconds() + " s",
                     confirmed.failure().orElse(null));
         }
-        if (refusal != null) {
-            throw new KafkaException(refusal);
+        if (acknowledgementFailure != null) {
+            throw new KafkaException(acknowledgementFailure);
         }
     }
 
-    private ConsumerRecord<String, byte[]> held() {
-        return Objects.requireNonNull(held, "no job is held");
+    private ConsumerRecord<String, byte[]> heldRecord() {
+        return Objects.requireNonNull(heldRecord, "no job is held");
     }
 
     /** Gives a job that is still held back to the group. */

@@ -69,10 +69,10 @@ final class JobRunner implements AutoCloseable {
     }
 
     private void stopServers() {
-        RetryingGrader ending = grader;
+        RetryingGrader graderToClose = grader;
         grader = null;
-        if (ending != null) {
-            ending.close();
+        if (graderToClose != null) {
+            graderToClose.close();
         }
     }
 

@@ -13,16 +13,16 @@ final class MachineFaults {
     /** From this delivery count on, an infrastructure failure becomes the job's result, so that the teacher sees the reason. */
     private static final int LAST_DELIVERY = 3;
 
-    private final Set<String> failed = new HashSet<>();
+    private final Set<String> failedJobIds = new HashSet<>();
 
     /** Whether the job should go back to the queue, for another worker to try. */
     synchronized boolean shouldRelease(Job job, GradedRun graded, int deliveries) {
         if (graded.outcome().evidence().isPresent()) {
-            failed.clear();
+            failedJobIds.clear();
             return false;
         }
-        failed.add(job.id());
-        if (failed.size() >= MAX_FAILED_JOBS_IN_A_ROW) {
+        failedJobIds.add(job.id());
+        if (failedJobIds.size() >= MAX_FAILED_JOBS_IN_A_ROW) {
             throw new QueueException("This worker stops, because it could not judge " + MAX_FAILED_JOBS_IN_A_ROW
                     + " different jobs in a row. Other workers will get them. quorumbook doctor may tell what is wrong here. The last reason: "
                     + graded.result().trouble().orElse("none"));

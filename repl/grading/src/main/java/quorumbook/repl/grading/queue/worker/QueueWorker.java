@@ -32,7 +32,7 @@ public final class QueueWorker {
     private final WorkerSetup setup;
     private final WorkerListener listener;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final Set<RunTopics> refused = new HashSet<>();
+    private final Set<RunTopics> refusedRuns = new HashSet<>();
     private @Nullable RunSession session;
     private State state = State.STARTING;
 
@@ -97,7 +97,7 @@ public final class QueueWorker {
             Optional<String> refusal = setup.version().refusal(run.version());
             if (refusal.isEmpty()) {
                 compatible.add(run);
-            } else if (refused.add(run)) {
+            } else if (refusedRuns.add(run)) {
                 refuse(run, refusal.get());
             }
         }

@@ -28,7 +28,7 @@ record RunContext(
     }
 
     /** Waits until the worker leaves the run or the time has passed, and returns whether it has left. */
-    boolean awaitEnd(Duration longest) throws InterruptedException {
-        return end.await(longest.toMillis(), TimeUnit.MILLISECONDS);
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return end.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -27,7 +27,7 @@ final class RunSession implements AutoCloseable {
     private final List<Slot> slots = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private @Nullable WorkerStatus reported;
+    private @Nullable WorkerStatus lastStatus;
     private long reportedAt;
 
     RunSession(QueueConnection connection, RunTopics topics, WorkerSetup setup, WorkerListener listener) {
@@ -75,10 +75,10 @@ final class RunSession implements AutoCloseable {
         WorkerStatus status = new WorkerStatus(
                 run.setup().name(),
                 slots.size(),
-                slots.stream().flatMap(slot -> slot.current().stream()).toList(),
+                slots.stream().flatMap(slot -> slot.currentJobId().stream()).toList(),
                 Optional.empty());
-        if (!status.equals(reported) || System.nanoTime() - reportedAt >= WorkerStatus.INTERVAL.toNanos()) {
-            reported = status;
+        if (!status.equals(lastStatus) || System.nanoTime() - reportedAt >= WorkerStatus.INTERVAL.toNanos()) {
+            lastStatus = status;
             reportedAt = System.nanoTime();
             send(status);
         }
@@ -86,9 +86,9 @@ final class RunSession implements AutoCloseable {
 
     /** Sends the status without waiting. If a status is lost, the next status replaces it. */
     private void send(WorkerStatus status) {
-        Future<RecordMetadata> unused = run.producer().send(status.toRecord(run.topics()), (stored, lost) -> {
-            if (lost != null) {
-                LOG.debug("a status was not sent", lost);
+        Future<RecordMetadata> unused = run.producer().send(status.toRecord(run.topics()), (stored, sendFailure) -> {
+            if (sendFailure != null) {
+                LOG.debug("a status was not sent", sendFailure);
             }
         });
     }
@@ -96,7 +96,7 @@ final class RunSession implements AutoCloseable {
     /** Like {@link #close}, but also notifies the coordinator, whose run continues without this worker. */
     void leave() {
         stopSlots();
-        if (reported != null) {
+        if (lastStatus != null) {
             send(new WorkerStatus(run.setup().name(), 0, List.of(), Optional.empty()));
         }
         run.producer().close(FLUSH_TIMEOUT);

@@ -30,7 +30,7 @@ final class Slot {
 
     private final RunContext run;
     private final JobRunner runner;
-    private volatile Optional<String> current = Optional.empty();
+    private volatile Optional<String> currentJobId = Optional.empty();
 
     Slot(RunContext run) {
         this.run = run;
@@ -38,8 +38,8 @@ final class Slot {
     }
 
     /** The id of the job that this slot is judging. */
-    Optional<String> current() {
-        return current;
+    Optional<String> currentJobId() {
+        return currentJobId;
     }
 
     /**
@@ -80,7 +80,7 @@ final class Slot {
             consumer.finish(AcknowledgeType.REJECT);
             return;
         }
-        current = Optional.of(job.id());
+        currentJobId = Optional.of(job.id());
         boolean released;
         try {
             released = judge(job, consumer);
@@ -90,12 +90,12 @@ final class Slot {
                             + QueueException.reason(e) + ").");
             throw e;
         } finally {
-            current = Optional.empty();
+            currentJobId = Optional.empty();
         }
         consumer.finish(released ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
         if (released) {
             // Pause, or the broker would deliver the released job to this slot again at once.
-            run.awaitEnd(consumer.lock());
+            run.awaitEnd(consumer.lockDuration());
         }
     }
 
@@ -135,11 +135,11 @@ final class Slot {
     }
 
     /** Waits for the future and renews the job's lock meanwhile. Cancels the future if a renewal fails or the worker leaves the run. */
-    private <T> T await(Future<T> step, JobConsumer consumer) throws InterruptedException {
+    private <T> T await(Future<T> future, JobConsumer consumer) throws InterruptedException {
         try {
             while (!run.hasEnded()) {
                 try {
-                    return step.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    return future.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     consumer.renewIfDue();
                 }
@@ -152,7 +152,7 @@ final class Slot {
             }
             throw e.getCause() instanceof KafkaException failure ? failure : new IllegalStateException(Cause.of(e));
         } finally {
-            step.cancel(true);
+            future.cancel(true);
         }
     }
 }
