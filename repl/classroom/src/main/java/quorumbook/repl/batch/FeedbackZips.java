@@ -123,7 +123,7 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                                         .filter(each -> !Collections.disjoint(each.exercises(), exercises))
                                         .toList(),
                         results),
-                () -> ReportPages.handOut(results, info.naming(first.key(), name), attempts::details)));
+                () -> ReportPages.handOut(results, info.forOneLearner(first.key(), name), attempts::details)));
     }
 
     private static String summary(Stream<Scored> results) {

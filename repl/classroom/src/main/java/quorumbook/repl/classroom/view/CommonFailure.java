@@ -62,7 +62,7 @@ public record CommonFailure(
             List<KnownMistakes.Mistake> candidates, List<ExerciseProgress> learners) {
         return candidates.stream()
                 .min(Comparator.comparingLong(mistake -> -learners.stream()
-                        .mapToLong(each -> mistake.sharedWith(each.predictions()))
+                        .mapToLong(each -> mistake.countSharedPredictions(each.predictions()))
                         .sum()));
     }
 

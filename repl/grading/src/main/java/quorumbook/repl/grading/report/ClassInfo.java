@@ -43,7 +43,7 @@ public record ClassInfo(
     }
 
     /** A copy for the page of one learner or group, without the other names and the remarks. */
-    public ClassInfo naming(String learner, String name) {
+    public ClassInfo forOneLearner(String learner, String name) {
         return new ClassInfo(order, assigned, Map.of(learner, name), List.of(), assignments, marks);
     }
 

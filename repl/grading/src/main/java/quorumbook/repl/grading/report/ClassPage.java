@@ -39,7 +39,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
 
     public List<OpenCase> openCases() {
         Map<List<String>, OpenCase> cases = new LinkedHashMap<>();
-        for (Scored each : gradebook.open()) {
+        for (Scored each : gradebook.undecidedResults()) {
             AttemptResult result = each.result();
             String why = UntrustedText.cut(withTemplate(each.whyOpen()));
             String reason = result.again() ? Texts.of("{0} (second run)", why) : why;
@@ -57,7 +57,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     List<Group> groups() {
         List<Group> groups = new ArrayList<>();
         for (Exercise exercise : gradebook.exercises()) {
-            Map<Standing, List<Scored>> others = scored(gradebook.of(exercise), exercise)
+            Map<Standing, List<Scored>> others = scored(gradebook.resultsOf(exercise), exercise)
                     .filter(each -> each.result().verdict() != Outcome.FAIL)
                     .collect(Collectors.groupingBy(
                             each -> Standing.of(each.result()), TreeMap::new, Collectors.toList()));
@@ -96,10 +96,10 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
 
     /** Whether the submission is on the review list. An up-to-date mark removes it, unless the points stay undecided. */
     public boolean needsReview(Scored scored) {
-        boolean isUnread = scored.isMarked()
+        boolean hasUnreviewedReason = scored.isMarked()
                 ? scored.is(Adjustment.Flag.CHANGED)
                 : !reasonsToReview(scored).isEmpty();
-        return isUnread || scored.needsReview();
+        return hasUnreviewedReason || scored.needsReview();
     }
 
     /** The labels to show for a result. Labels that ask for a review of the points are hidden once the teacher has given a mark. */
@@ -176,7 +176,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     }
 
     public String link(String learner) {
-        return ReportPages.LEARNERS + "/" + gradebook.file(learner);
+        return ReportPages.LEARNERS + "/" + gradebook.pageFileName(learner);
     }
 
     /** A link to the marking screen or, in the static report, to the learner's page. */
@@ -198,7 +198,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     }
 
     public List<WrongAnswers.Group> wrongAnswers(Exercise exercise) {
-        return WrongAnswers.in(gradebook.of(exercise), texts::mistakes);
+        return WrongAnswers.in(gradebook.resultsOf(exercise), texts::mistakes);
     }
 
     public List<Engine> engines() {

@@ -15,23 +15,24 @@ import quorumbook.repl.file.Sha256;
 /** Derives a file name from an untrusted name. The result is valid on every file system, and different names give different results. */
 public final class FileName {
     private static final Pattern SAFE = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,48}[a-z0-9])?");
-    private static final Pattern DEVICE = Pattern.compile("con|prn|aux|nul|com\\d|lpt\\d|index");
-    private static final int LONGEST = 40;
-    private static final int DIGITS = 16;
+    private static final Pattern RESERVED_NAME = Pattern.compile("con|prn|aux|nul|com\\d|lpt\\d|index");
+    private static final int MAX_STEM_LENGTH = 40;
+    private static final int HASH_DIGITS = 16;
 
     private FileName() {}
 
     /** The name itself if it is safe; otherwise its safe characters, followed by some digits of its hash. */
     static String of(String name) {
         // Two hyphens precede the hash, so a name with two hyphens could imitate the file name of another learner.
-        boolean isSafe = SAFE.matcher(name).matches() && !DEVICE.matcher(name).matches() && !name.contains("--");
+        boolean isSafe =
+                SAFE.matcher(name).matches() && !RESERVED_NAME.matcher(name).matches() && !name.contains("--");
         if (isSafe) {
             return name;
         }
         String safePart =
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        String stem = safePart.isEmpty() ? "x" : safePart.substring(0, Math.min(LONGEST, safePart.length()));
-        return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, DIGITS);
+        String stem = safePart.isEmpty() ? "x" : safePart.substring(0, Math.min(MAX_STEM_LENGTH, safePart.length()));
+        return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, HASH_DIGITS);
     }
 
     /** Maps each learner's key to a file name: the key if it is safe, else the name in any alphabet. A hash resolves collisions. */
@@ -39,11 +40,11 @@ public final class FileName {
         Map<String, String> files = new HashMap<>();
         keys.stream()
                 .collect(Collectors.groupingBy(key -> of(key).equals(key) ? key : stem(key, names.apply(key))))
-                .forEach((stem, sharing) -> sharing.forEach(key -> files.put(
+                .forEach((stem, keysWithStem) -> keysWithStem.forEach(key -> files.put(
                         key,
-                        sharing.size() == 1 || of(key).equals(stem)
+                        keysWithStem.size() == 1 || of(key).equals(stem)
                                 ? stem
-                                : stem + "--" + Sha256.of(key).substring(0, DIGITS))));
+                                : stem + "--" + Sha256.of(key).substring(0, HASH_DIGITS))));
         return files;
     }
 
@@ -55,8 +56,8 @@ public final class FileName {
                 .replaceAll("^-|-$", "");
         try {
             return stem.isEmpty()
-                            || stem.length() > LONGEST
-                            || DEVICE.matcher(stem).matches()
+                            || stem.length() > MAX_STEM_LENGTH
+                            || RESERVED_NAME.matcher(stem).matches()
                     ? of(key)
                     : Path.of(stem).toString();
         } catch (InvalidPathException e) {

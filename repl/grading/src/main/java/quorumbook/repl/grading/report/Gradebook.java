@@ -53,7 +53,7 @@ public final class Gradebook {
         List<String> order = info.order();
         Comparator<String> byOrder =
                 Comparator.comparingInt(id -> order.contains(id) ? order.indexOf(id) : order.size());
-        Map<String, Exercise> found = new LinkedHashMap<>();
+        Map<String, Exercise> exercisesById = new LinkedHashMap<>();
         Collator collator = Collator.getInstance(Locale.ROOT);
         // Compute each name's collation key only once, because there may be a hundred thousand results.
         results.stream()
@@ -68,13 +68,13 @@ public final class Gradebook {
                     AttemptResult result = scored.result();
                     Objects.requireNonNull(byLearner.get(result.learner())).put(result.exercise(), scored);
                     if (isAssigned(result)) {
-                        found.put(result.exercise(), new Exercise(result.exercise(), result.title()));
+                        exercisesById.put(result.exercise(), new Exercise(result.exercise(), result.title()));
                     }
                 });
         learnersWithName =
                 byLearner.keySet().stream().collect(Collectors.groupingBy(info::name, Collectors.counting()));
         files = FileName.readable(byLearner.keySet(), info::name);
-        exercises = found.values().stream()
+        exercises = exercisesById.values().stream()
                 .sorted(Comparator.comparing(Exercise::id, byOrder.thenComparing(Comparator.naturalOrder())))
                 .toList();
     }
@@ -91,7 +91,7 @@ public final class Gradebook {
         return learnersWithName.getOrDefault(name(learner), 0L) > 1;
     }
 
-    String file(String learner) {
+    String pageFileName(String learner) {
         return files.get(learner) + ".html";
     }
 
@@ -120,7 +120,7 @@ public final class Gradebook {
     }
 
     /** The results whose points are undecided, including those of exercises that have no column. */
-    List<Scored> open() {
+    List<Scored> undecidedResults() {
         return byLearner.values().stream()
                 .flatMap(own -> own.values().stream())
                 .filter(Scored::needsReview)
@@ -143,7 +143,7 @@ public final class Gradebook {
         return Optional.ofNullable(byLearner.getOrDefault(learner, Map.of()).get(exercise.id()));
     }
 
-    Optional<AttemptResult> at(String learner, Exercise exercise) {
+    Optional<AttemptResult> resultAt(String learner, Exercise exercise) {
         return scored(learner, exercise).map(Scored::result);
     }
 
@@ -159,7 +159,7 @@ public final class Gradebook {
     }
 
     public Standing standing(String learner, Exercise exercise) {
-        return at(learner, exercise).map(Standing::of).orElse(Standing.ABSENT);
+        return resultAt(learner, exercise).map(Standing::of).orElse(Standing.ABSENT);
     }
 
     /** The highest possible total of any learner. A learner with a result for every exercise has this maximum. */
@@ -169,15 +169,15 @@ public final class Gradebook {
 
     /** All results, sorted by learner and then by exercise. */
     Stream<AttemptResult> results() {
-        return learners().stream().flatMap(this::of);
+        return learners().stream().flatMap(this::resultsOf);
     }
 
-    Stream<AttemptResult> of(String learner) {
-        return exercises.stream().flatMap(exercise -> at(learner, exercise).stream());
+    Stream<AttemptResult> resultsOf(String learner) {
+        return exercises.stream().flatMap(exercise -> resultAt(learner, exercise).stream());
     }
 
-    Stream<AttemptResult> of(Exercise exercise) {
-        return learners().stream().flatMap(learner -> at(learner, exercise).stream());
+    Stream<AttemptResult> resultsOf(Exercise exercise) {
+        return learners().stream().flatMap(learner -> resultAt(learner, exercise).stream());
     }
 
     public Map<Standing, Integer> tally(String learner) {

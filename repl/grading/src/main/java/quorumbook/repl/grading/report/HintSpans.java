@@ -20,9 +20,9 @@ public final class HintSpans extends AbstractVisitor {
     private HintSpans() {}
 
     public static List<Span> of(String hint) {
-        HintSpans words = new HintSpans();
-        PARSER.parse(hint).accept(words);
-        return words.spans;
+        HintSpans visitor = new HintSpans();
+        PARSER.parse(hint).accept(visitor);
+        return visitor.spans;
     }
 
     @Override

@@ -33,8 +33,8 @@ public final class KnownMistakes {
 
     private static final String CAUGHT_BY = "// caught by:";
     private static final Pattern PREDICTION = Pattern.compile("(?m)^/predict (\\S+) (.+)");
-    private static final String ENDING = ".jsh";
-    private static final String PAGE = ".page.txt";
+    private static final String ANSWER_EXTENSION = ".jsh";
+    private static final String PAGE_EXTENSION = ".page.txt";
 
     /** By exercise and then by fingerprint. Several wrong answers share a fingerprint if the checks cannot distinguish them. */
     private final Map<String, Map<Fingerprint, List<Mistake>>> mistakes = new ConcurrentHashMap<>();
@@ -56,13 +56,14 @@ public final class KnownMistakes {
      */
     public record Mistake(String name, String caughtBy, String why, Map<String, String> predictions) {
         /** Counts this mistake's wrong predictions that the learner has made too. "2" and "zk2" are the same answer. */
-        public long sharedWith(Map<String, String> answers) {
+        public long countSharedPredictions(Map<String, String> answers) {
             return predictions.entrySet().stream()
-                    .filter(each -> plain(each.getValue()).equals(plain(answers.getOrDefault(each.getKey(), ""))))
+                    .filter(each ->
+                            normalised(each.getValue()).equals(normalised(answers.getOrDefault(each.getKey(), ""))))
                     .count();
         }
 
-        private static String plain(String answer) {
+        private static String normalised(String answer) {
             return answer.toLowerCase(Locale.ROOT).replaceAll("(zk|kafka)(?=\\d)", "");
         }
 
@@ -78,7 +79,7 @@ public final class KnownMistakes {
         for (Path track : children(folder)) {
             for (Path exercise : children(track)) {
                 Path wrong = exercise.resolve("wrong");
-                if (children(wrong).stream().anyMatch(file -> file.toString().endsWith(PAGE))) {
+                if (children(wrong).stream().anyMatch(file -> file.toString().endsWith(PAGE_EXTENSION))) {
                     folders.put(track.getFileName() + "/" + exercise.getFileName(), wrong);
                 }
             }
@@ -122,43 +123,47 @@ public final class KnownMistakes {
     }
 
     private static Map<Fingerprint, List<Mistake>> of(Path folder) {
-        Map<Fingerprint, List<Mistake>> known = new LinkedHashMap<>();
+        Map<Fingerprint, List<Mistake>> byFingerprint = new LinkedHashMap<>();
         Map<Mistake, Integer> lengths = new HashMap<>();
-        Path right = folder.resolveSibling("answer.jsh");
-        String model = Files.isRegularFile(right) ? text(right) : "";
+        Path modelAnswerFile = folder.resolveSibling("answer.jsh");
+        String modelAnswer = Files.isRegularFile(modelAnswerFile) ? text(modelAnswerFile) : "";
         for (Path file : children(folder)) {
             String name = file.getFileName().toString();
-            Path page = file.resolveSibling(name.replace(ENDING, PAGE));
-            if (name.endsWith(ENDING) && Files.isRegularFile(page)) {
+            Path page = file.resolveSibling(name.replace(ANSWER_EXTENSION, PAGE_EXTENSION));
+            if (name.endsWith(ANSWER_EXTENSION) && Files.isRegularFile(page)) {
                 String text = text(file);
-                Mistake mistake = mistake(name.replace(ENDING, ""), text, model);
+                Mistake mistake = mistake(name.replace(ANSWER_EXTENSION, ""), text, modelAnswer);
                 lengths.put(
                         mistake,
                         text.lines()
                                 .filter(line -> !line.startsWith("//"))
                                 .mapToInt(String::length)
                                 .sum());
-                known.computeIfAbsent(Fingerprint.ofPage(text(page)), fingerprint -> new ArrayList<>())
+                byFingerprint
+                        .computeIfAbsent(Fingerprint.ofPage(text(page)), fingerprint -> new ArrayList<>())
                         .add(mistake);
             }
         }
-        known.remove(new Fingerprint(List.of()));
+        byFingerprint.remove(new Fingerprint(List.of()));
         // If too many mistakes share a fingerprint to list, put the shortest realistic program first, as it shows the
         // mistake most plainly.
-        known.values().stream()
-                .filter(alike -> alike.size() > MAX_LISTED)
-                .forEach(alike -> alike.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
-                        .thenComparingInt(each -> lengths.getOrDefault(each, 0))));
-        return known;
+        byFingerprint.values().stream()
+                .filter(similarMistakes -> similarMistakes.size() > MAX_LISTED)
+                .forEach(similarMistakes ->
+                        similarMistakes.sort(Comparator.comparing((Mistake each) -> !each.isRealistic())
+                                .thenComparingInt(each -> lengths.getOrDefault(each, 0))));
+        return byFingerprint;
     }
 
     /**
      * The mistake that represents a group too large to list. Empty for a small group, and if at least half of the mistakes are unrealistic:
      * such a group fails like an empty answer, so any name would mislead.
      */
-    public static Optional<Mistake> typical(List<Mistake> alike) {
-        long realistic = alike.stream().filter(Mistake::isRealistic).count();
-        return alike.size() > MAX_LISTED && 2 * realistic > alike.size() ? Optional.of(alike.get(0)) : Optional.empty();
+    public static Optional<Mistake> typical(List<Mistake> similarMistakes) {
+        long realistic = similarMistakes.stream().filter(Mistake::isRealistic).count();
+        return similarMistakes.size() > MAX_LISTED && 2 * realistic > similarMistakes.size()
+                ? Optional.of(similarMistakes.get(0))
+                : Optional.empty();
     }
 
     private static String text(Path file) {
@@ -170,7 +175,7 @@ public final class KnownMistakes {
     }
 
     /** Parses a wrong answer. Its first line names the check that catches it, and the comment below that describes the mistake. */
-    private static Mistake mistake(String name, String text, String model) {
+    private static Mistake mistake(String name, String text, String modelAnswer) {
         List<String> comment =
                 text.lines().takeWhile(line -> line.startsWith("//")).toList();
         String caughtBy = comment.stream()
@@ -178,12 +183,12 @@ public final class KnownMistakes {
                 .map(line -> line.substring(CAUGHT_BY.length()).strip())
                 .findFirst()
                 .orElse("");
-        return new Mistake(name, caughtBy, AnswerComment.description(text), wrongPredictions(text, model));
+        return new Mistake(name, caughtBy, AnswerComment.description(text), wrongPredictions(text, modelAnswer));
     }
 
-    private static Map<String, String> wrongPredictions(String text, String model) {
+    private static Map<String, String> wrongPredictions(String text, String modelAnswer) {
         Map<String, String> wrong = predictions(text);
-        wrong.entrySet().removeAll(predictions(model).entrySet());
+        wrong.entrySet().removeAll(predictions(modelAnswer).entrySet());
         return wrong;
     }
 
@@ -200,13 +205,14 @@ public final class KnownMistakes {
     public Map<String, List<Mistake>> byDigest(String exercise) {
         Map<String, List<Mistake>> found = new LinkedHashMap<>();
         ofExercise(exercise)
-                .forEach((fingerprint, alike) -> found.put(MistakeDigest.of(fingerprint), List.copyOf(alike)));
+                .forEach((fingerprint, similarMistakes) ->
+                        found.put(MistakeDigest.of(fingerprint), List.copyOf(similarMistakes)));
         return found;
     }
 
     /** The wrong answers that fail the same checks as this result, with the same evidence. The list may be empty. */
     List<Mistake> matching(AttemptResult result) {
-        Map<Fingerprint, List<Mistake>> known = ofExercise(result.exercise());
+        Map<Fingerprint, List<Mistake>> byFingerprint = ofExercise(result.exercise());
         List<Fingerprint.Failed> failed = result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
                 .map(check -> Fingerprint.Failed.of(check.id(), check.expected(), check.actual()))
@@ -217,9 +223,9 @@ public final class KnownMistakes {
                 result.checks().stream().anyMatch(check -> check.shares().isPresent());
         int fewest = wasScored ? 1 : failed.size();
         for (int count = failed.size(); count >= fewest; count--) {
-            List<Mistake> alike = known.get(new Fingerprint(failed.subList(0, count)));
-            if (alike != null) {
-                return alike;
+            List<Mistake> similarMistakes = byFingerprint.get(new Fingerprint(failed.subList(0, count)));
+            if (similarMistakes != null) {
+                return similarMistakes;
             }
         }
         return List.of();

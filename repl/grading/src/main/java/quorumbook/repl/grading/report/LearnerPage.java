@@ -23,6 +23,10 @@ public record LearnerPage(Gradebook gradebook, String learner, List<ExercisePart
     }
 
     public List<Engine> engines() {
-        return gradebook.of(learner).map(AttemptResult::engine).distinct().toList();
+        return gradebook
+                .resultsOf(learner)
+                .map(AttemptResult::engine)
+                .distinct()
+                .toList();
     }
 }

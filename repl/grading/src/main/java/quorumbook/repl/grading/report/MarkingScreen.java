@@ -90,7 +90,8 @@ public record MarkingScreen(
      * list, all unmarked members.
      */
     public Set<String> selected() {
-        List<Scored> listed = group.members().stream().filter(this::wasListed).toList();
+        List<Scored> listed =
+                group.members().stream().filter(this::wasOnReviewList).toList();
         return (listed.isEmpty() ? group.members() : listed)
                 .stream()
                         .filter(each -> !each.isMarked())
@@ -103,9 +104,9 @@ public record MarkingScreen(
     }
 
     /** The address of the member at this offset from the current one. The list wraps around. */
-    public String neighbour(int places) {
+    public String neighbour(int offset) {
         return page.link(group.members()
-                .get(Math.floorMod(position() + places, group.members().size())));
+                .get(Math.floorMod(position() + offset, group.members().size())));
     }
 
     /** The link to open after saving: the next submission to review if this one was on the review list, else the next in its group. */
@@ -119,14 +120,14 @@ public record MarkingScreen(
         }
         return group.members().stream()
                 .skip(position() + 1L)
-                .filter(each -> !wasListed(shown) || page.needsReview(each))
+                .filter(each -> !wasOnReviewList(shown) || page.needsReview(each))
                 .findFirst()
                 .map(page::link)
                 .orElseGet(this::afterGroup);
     }
 
     public String afterGroup() {
-        if (!wasListed(shown)) {
+        if (!wasOnReviewList(shown)) {
             return ReportPages.INDEX;
         }
         return groups.stream()
@@ -138,7 +139,7 @@ public record MarkingScreen(
                 .orElse(ReportPages.INDEX);
     }
 
-    private boolean wasListed(Scored member) {
+    private boolean wasOnReviewList(Scored member) {
         return page.needsReview(work(member).byGrader());
     }
 }

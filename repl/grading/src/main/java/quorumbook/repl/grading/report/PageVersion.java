@@ -53,11 +53,11 @@ public final class PageVersion {
         return Sha256.of(content.toString());
     }
 
-    static String stamp(String page, String version) {
+    static String insertIntoHead(String page, String version) {
         return page.replaceFirst("<title>", element(version) + "\n<title>");
     }
 
-    static boolean isOf(Path page, String version) {
+    static boolean hasVersion(Path page, String version) {
         try (InputStream in = Files.newInputStream(page)) {
             return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8).contains(element(version));
         } catch (IOException missing) {

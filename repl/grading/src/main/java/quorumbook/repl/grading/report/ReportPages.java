@@ -29,17 +29,20 @@ public final class ReportPages {
     private final WriteFailures failures;
 
     /** For each page on disk, the data from which it was rendered. */
-    private final Map<Path, List<?>> written = new HashMap<>();
+    private final Map<Path, List<?>> renderedFrom = new HashMap<>();
 
     private interface PageWriter {
         void write(Path file) throws IOException;
     }
 
-    /** @param known used to name the learners' mistakes, on the class's page only */
+    /** @param knownMistakes used to name the learners' mistakes, on the class's page only */
     public ReportPages(
-            Path out, Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known, WriteFailures failures) {
+            Path out,
+            Function<AttemptResult, Stored> receiptReader,
+            Optional<KnownMistakes> knownMistakes,
+            WriteFailures failures) {
         this.out = out;
-        this.texts = new ResultTexts(stored, known);
+        this.texts = new ResultTexts(receiptReader, knownMistakes);
         this.failures = failures;
     }
 
@@ -65,29 +68,35 @@ public final class ReportPages {
     }
 
     private Path writeLearnerPageIfChanged(Gradebook gradebook, String learner) {
-        List<Scored> own = gradebook.exercises().stream()
+        List<Scored> learnerResults = gradebook.exercises().stream()
                 .flatMap(each -> gradebook.scored(learner, each).stream())
                 .toList();
         String heading = gradebook.name(learner) + gradebook.assignments();
-        return writeIfChanged(out.resolve(LEARNERS).resolve(gradebook.file(learner)), List.of(heading, own), file -> {
-            String version = PageVersion.of(heading, own);
-            if (PageVersion.isOf(file, version)) {
-                // The page is current, but its receipts are still read, because the class's page quotes their texts.
-                own.stream()
-                        .map(Scored::result)
-                        .filter(each -> each.verdict() != Outcome.PASS)
-                        .forEach(texts::read);
-            } else {
-                AtomicFiles.write(
-                        file, PageVersion.stamp(LearnerPage.render(gradebook, learner, texts::read), version));
-            }
-        });
+        return writeIfChanged(
+                out.resolve(LEARNERS).resolve(gradebook.pageFileName(learner)),
+                List.of(heading, learnerResults),
+                file -> {
+                    String version = PageVersion.of(heading, learnerResults);
+                    if (PageVersion.hasVersion(file, version)) {
+                        // The page is current, but its receipts are still read, because the class's page quotes their
+                        // texts.
+                        learnerResults.stream()
+                                .map(Scored::result)
+                                .filter(each -> each.verdict() != Outcome.PASS)
+                                .forEach(texts::read);
+                    } else {
+                        AtomicFiles.write(
+                                file,
+                                PageVersion.insertIntoHead(
+                                        LearnerPage.render(gradebook, learner, texts::read), version));
+                    }
+                });
     }
 
     private Path writeIfChanged(Path file, List<?> content, PageWriter writer) {
-        boolean isCurrent = content.equals(written.remove(file)) && Files.exists(file);
+        boolean isCurrent = content.equals(renderedFrom.remove(file)) && Files.exists(file);
         if (isCurrent || failures.attempt(file, () -> writer.write(file))) {
-            written.put(file, content);
+            renderedFrom.put(file, content);
         }
         return file;
     }
@@ -114,8 +123,8 @@ public final class ReportPages {
     }
 
     /** Renders the page that is handed out to one learner, with only these results. */
-    public static String handOut(List<Scored> results, ClassInfo info, Function<AttemptResult, Stored> stored) {
+    public static String handOut(List<Scored> results, ClassInfo info, Function<AttemptResult, Stored> receiptReader) {
         return LearnerPage.render(
-                new Gradebook(results, info), results.get(0).result().learner(), stored);
+                new Gradebook(results, info), results.get(0).result().learner(), receiptReader);
     }
 }

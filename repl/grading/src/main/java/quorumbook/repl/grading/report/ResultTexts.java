@@ -14,19 +14,19 @@ import quorumbook.repl.grading.result.Outcome;
 
 /** Caches the texts about results that the class's page shows. Marks do not change them, and reading all receipts again takes seconds. */
 public final class ResultTexts {
-    private final Function<AttemptResult, Stored> stored;
-    private final Optional<KnownMistakes> known;
+    private final Function<AttemptResult, Stored> receiptReader;
+    private final Optional<KnownMistakes> knownMistakes;
     private final Map<String, String> translatable = new ConcurrentHashMap<>();
     private final Map<AttemptResult, List<String>> headlines = new ConcurrentHashMap<>();
     private final Map<AttemptResult, List<KnownMistakes.Mistake>> mistakes = new ConcurrentHashMap<>();
 
-    ResultTexts(Function<AttemptResult, Stored> stored, Optional<KnownMistakes> known) {
-        this.stored = stored;
-        this.known = known;
+    ResultTexts(Function<AttemptResult, Stored> receiptReader, Optional<KnownMistakes> knownMistakes) {
+        this.receiptReader = receiptReader;
+        this.knownMistakes = knownMistakes;
     }
 
     Stored read(AttemptResult result) {
-        Stored receipt = stored.apply(result);
+        Stored receipt = receiptReader.apply(result);
         receipt.translatableTexts(result).forEach(text -> translatable.put(text, text));
         headlines.put(
                 result,
@@ -42,12 +42,12 @@ public final class ResultTexts {
     }
 
     public boolean knowsMistakes() {
-        return known.isPresent();
+        return knownMistakes.isPresent();
     }
 
     List<KnownMistakes.Mistake> mistakes(AttemptResult result) {
         return mistakes.computeIfAbsent(
-                result, any -> known.map(each -> each.matching(result)).orElse(List.of()));
+                result, any -> knownMistakes.map(each -> each.matching(result)).orElse(List.of()));
     }
 
     /** The group's title: the most common combination of failure headlines among its members. */

@@ -41,10 +41,10 @@ public record Stored(
      */
     public static CheckResult withTemplates(CheckResult check, Map<CheckResult, CheckResult> translatable) {
         return translatable.values().stream()
-                .filter(now -> now.id().equals(check.id()) && now.verdict() == check.verdict())
-                .filter(now -> check.verdict() == Outcome.FAIL
-                        ? isSameFailure(check, now.expected(), now.actual(), now.events())
-                        : check.verdict() == Outcome.SKIPPED || now.why().equals(check.why()))
+                .filter(current -> current.id().equals(check.id()) && current.verdict() == check.verdict())
+                .filter(current -> check.verdict() == Outcome.FAIL
+                        ? isSameFailure(check, current.expected(), current.actual(), current.events())
+                        : check.verdict() == Outcome.SKIPPED || current.why().equals(check.why()))
                 .findFirst()
                 .orElse(check);
     }
@@ -71,8 +71,8 @@ public record Stored(
         return currentReport
                 .flatMap(report -> report.judged().stream()
                         .filter(each -> each.check().id().equals(check.id())
-                                && each.verdict() instanceof Verdict.Fail now
-                                && isSameFailure(check, now.expected(), now.actual(), now.events()))
+                                && each.verdict() instanceof Verdict.Fail current
+                                && isSameFailure(check, current.expected(), current.actual(), current.events()))
                         .findFirst()
                         .map(each -> Headline.of(report, each)))
                 .orElseGet(() -> Headline.neutral(check.claim()));

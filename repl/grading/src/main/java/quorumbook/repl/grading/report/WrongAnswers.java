@@ -52,10 +52,10 @@ public final class WrongAnswers {
     private record Key(List<Mistake> names, List<String> failed) {}
 
     /** The groups, with the most frequent mistake first. */
-    static List<Group> in(Stream<AttemptResult> results, Function<AttemptResult, List<Mistake>> known) {
+    static List<Group> in(Stream<AttemptResult> results, Function<AttemptResult, List<Mistake>> matchingMistakes) {
         Map<Key, List<AttemptResult>> groups = new LinkedHashMap<>();
         results.filter(result -> result.verdict() == Outcome.FAIL).forEach(result -> {
-            List<Mistake> names = known.apply(result);
+            List<Mistake> names = matchingMistakes.apply(result);
             Key key = new Key(names, failed(result).map(CheckResult::id).toList());
             groups.computeIfAbsent(key, each -> new ArrayList<>()).add(result);
         });
