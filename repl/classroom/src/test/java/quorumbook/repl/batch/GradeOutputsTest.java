@@ -208,13 +208,14 @@ class GradeOutputsTest {
         AttemptResult later = new Handmade("ben", "zookeeper/tree")
                 .fail("it-holds", "a", "b")
                 .done()
-                .at(NOON.plusSeconds(1));
+                .withGradedAt(NOON.plusSeconds(1));
 
         assertThat(MixedPoints.remarks(List.of(earlier, later)))
                 .singleElement()
                 .asString()
                 .contains("points of ana come", "--rejudge");
-        assertThat(MixedPoints.remarks(List.of(earlier, earlier.of("ben")))).isEmpty();
+        assertThat(MixedPoints.remarks(List.of(earlier, earlier.withLearner("ben"))))
+                .isEmpty();
     }
 
     private static AttemptResult keepFailed(

@@ -57,7 +57,8 @@ public final class Entries {
                 Scored best = scoreHandedInWork(person, exercise)
                         .orElseGet(() -> scoreMissingWork(person, personResults, template));
                 MarkedWork work = overrides.work(
-                        new Scored(best.result().of(person.key()), best.points(), best.adjustment()), personResults);
+                        new Scored(best.result().withLearner(person.key()), best.points(), best.adjustment()),
+                        personResults);
                 Scored scored = overrides.apply(work);
                 works.put(exercise, work);
                 results.put(exercise, scored);

@@ -49,7 +49,7 @@ public final class Verdicts {
         return stored(handIn, store)
                 .or(() -> Optional.ofNullable(
                         resultsWithoutText.get(List.of(handIn.receiptKey(), handIn.exercise(), problem.reason()))))
-                .map(result -> result.of(handIn.learner()))
+                .map(result -> result.withLearner(handIn.learner()))
                 .or(() -> withoutRun(handIn, problem));
     }
 
@@ -57,7 +57,7 @@ public final class Verdicts {
         String name = String.join("\n", handIn.learner(), handIn.exercise(), problem.reason());
         return Optional.ofNullable(latestOfExercise.get(handIn.exercise()))
                 .or(() -> results.template(LessonId.of(handIn.exercise()))
-                        .map(blank -> blank.at(handIn.source().time())))
+                        .map(blank -> blank.withGradedAt(handIn.source().time())))
                 .map(template -> template.withoutRun(
                         handIn.learner(),
                         UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))

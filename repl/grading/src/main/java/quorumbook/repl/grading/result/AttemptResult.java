@@ -100,7 +100,7 @@ public record AttemptResult(
     }
 
     /** A copy under another learner's key. */
-    public AttemptResult of(String key) {
+    public AttemptResult withLearner(String key) {
         return new AttemptResult(
                 key,
                 exercise,
@@ -122,7 +122,7 @@ public record AttemptResult(
     }
 
     /** A copy with another {@code gradedAt}. */
-    public AttemptResult at(Instant time) {
+    public AttemptResult withGradedAt(Instant time) {
         return new AttemptResult(
                 learner,
                 exercise,
@@ -144,8 +144,8 @@ public record AttemptResult(
     }
 
     /** A copy with other checks. {@code declared} changes by the number of checks that were added or removed. */
-    public AttemptResult withChecks(List<CheckResult> others) {
-        int count = declared + others.size() - checks.size();
+    public AttemptResult withChecks(List<CheckResult> newChecks) {
+        int count = declared + newChecks.size() - checks.size();
         return new AttemptResult(
                 learner,
                 exercise,
@@ -160,7 +160,7 @@ public record AttemptResult(
                 blame,
                 limits,
                 count,
-                others,
+                newChecks,
                 output,
                 again,
                 leftOutCode);
@@ -194,8 +194,8 @@ public record AttemptResult(
         if (trouble.isPresent() && blame == Blame.LEARNER) {
             return Outcome.SKIPPED;
         }
-        boolean whole = !checks.isEmpty() && checks.size() == declared && trouble.isEmpty();
-        if (!whole || has(Outcome.UNKNOWN)) {
+        boolean isComplete = !checks.isEmpty() && checks.size() == declared && trouble.isEmpty();
+        if (!isComplete || has(Outcome.UNKNOWN)) {
             return Outcome.UNKNOWN;
         }
         return has(Outcome.SKIPPED) ? Outcome.UNKNOWN : Outcome.PASS;

@@ -31,6 +31,6 @@ public record RunRecord(
     }
 
     public RunRecord at(Instant time) {
-        return new RunRecord(result.at(time), history, serverLogs, discarded);
+        return new RunRecord(result.withGradedAt(time), history, serverLogs, discarded);
     }
 }

@@ -39,7 +39,7 @@ class PendingJobsTest {
 
             assertThat(pending.record(first)).isPresent();
             assertThat(pending.record(Samples.result(ANA, "pc-2"))).isEmpty();
-            assertThat(store.all()).containsExactly(first.record().result().at(now));
+            assertThat(store.all()).containsExactly(first.record().result().withGradedAt(now));
         }
     }
 
