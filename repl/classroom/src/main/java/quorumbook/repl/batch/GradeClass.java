@@ -22,12 +22,12 @@ import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
-import quorumbook.repl.grading.roster.LastingIds;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.StableIds;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
@@ -45,7 +45,7 @@ public record GradeClass(
         ClassWork work,
         List<Import> addedImports,
         People people,
-        LastingIds ids,
+        StableIds ids,
         HandIns handIns,
         Overrides overrides,
         List<String> fileRemarks) {
@@ -70,7 +70,7 @@ public record GradeClass(
                 work,
                 addedImports,
                 people,
-                new LastingIds(people),
+                new StableIds(people),
                 new HandIns(work.handIns(), deadlines),
                 readOverrides(request, people),
                 remarks);

@@ -138,8 +138,10 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
     void save(Store store) throws IOException {
         Learners learners = input.learners();
         Map<String, List<String>> before = Learners.in(request().out()).students();
-        Map<String, List<String>> students =
-                gradeClass.matching().map(new RosterHistory(before)::after).orElse(before);
+        Map<String, List<String>> students = gradeClass
+                .matching()
+                .map(new RosterHistory(before)::updatedWith)
+                .orElse(before);
         store.save(Learners.FILE, learners.withStudents(students).json());
         gradeClass.overrides().record(this::textsSeenByTeacher, request().out(), store);
         gradeClass.work().imports().save(store);

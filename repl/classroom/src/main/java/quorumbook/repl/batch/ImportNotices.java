@@ -133,7 +133,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
     }
 
     private Optional<String> possibleDuplicates() {
-        return joinNames(gradeClass.work().participants().perhapsSplit().stream())
+        return joinNames(gradeClass.work().participants().possiblyDuplicatedNames().stream())
                 .map(names -> Message.of(
                         "These names have two rows with different addresses or ids: {0}. If that is one student, run grade with a new worksheet of an earlier week, or a new roster.",
                         names));
@@ -216,9 +216,9 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                 .collect(Collectors.toSet());
         Stream<String> names = moodleAssignment.rows().values().stream()
                 .filter(row -> !moodleAssignment.recipients().isEmpty()
-                        && !row.submitted().equals(Arrival.UNKNOWN))
+                        && !row.submittedAt().equals(Arrival.UNKNOWN))
                 .flatMap(row -> gradeClass.person(row).stream()
-                        .filter(person -> !downloaded.contains(List.of(person.key(), row.submitted()))))
+                        .filter(person -> !downloaded.contains(List.of(person.key(), row.submittedAt()))))
                 .map(Person::name);
         return joinNames(names)
                 .map(all -> Message.of(
@@ -239,14 +239,14 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
         Deadlines deadlines = gradeClass.handIns().deadlines();
         List<String> names = new ArrayList<>();
         for (MoodleRow row : moodleAssignment.rows().values()) {
-            Optional<ZonedDateTime> time = row.submitted().in(assignment.due().getZone());
+            Optional<ZonedDateTime> time = row.submittedAt().in(assignment.due().getZone());
             Optional<Person> person =
                     gradeClass.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
             if (time.isPresent()
                     && person.isPresent()
                     && !row.cells().cell(Column.STATUS).isEmpty()) {
                 String key = person.get().key();
-                long daysLate = deadlines.daysLate(key, assignment.exercises().get(0), row.submitted());
+                long daysLate = deadlines.daysLate(key, assignment.exercises().get(0), row.submittedAt());
                 if (daysLate != row.daysLate() && !time.get().isEqual(deadlines.due(key, assignment))) {
                     names.add(Message.of(
                             "{0} (days late: {1} here, {2} in Moodle)",

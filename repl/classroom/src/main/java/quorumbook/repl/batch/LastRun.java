@@ -23,7 +23,7 @@ import quorumbook.repl.grading.imports.EarlierReleaseMigration;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.roster.LastingIds;
+import quorumbook.repl.grading.roster.StableIds;
 import quorumbook.repl.grading.rubric.CheckPoints;
 import quorumbook.repl.grading.rubric.Points;
 import quorumbook.repl.grading.rubric.Score;
@@ -41,7 +41,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
     static final StateFile<LastRun> FILE = new StateFile<>("last-run.json", LastRun.class);
 
     /**
-     * @param ids see {@link quorumbook.repl.grading.roster.LastingIds}
+     * @param ids see {@link quorumbook.repl.grading.roster.StableIds}
      * @param extensions the names under which the term's file lists this student's extensions
      */
     record Row(String key, List<String> ids, List<String> extensions, Map<String, Cell> exercises) {}
@@ -88,7 +88,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
     }
 
     /** The exercises that this run graded, and in which any learner's points differ in the later run. */
-    List<String> exercisesChangedIn(LastRun later, LastingIds ids) {
+    List<String> exercisesChangedIn(LastRun later, StableIds ids) {
         Map<String, Row> before = new HashMap<>();
         rows.forEach(row -> ids.find(row.ids()).ifPresent(person -> before.put(person.key(), row)));
         Set<String> graded =

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.ServedReport;
-import quorumbook.repl.grading.roster.LastingIds;
+import quorumbook.repl.grading.roster.StableIds;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
@@ -33,7 +33,7 @@ final class Marking {
 
     private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
         /** The change that undoes this edit. Empty if the learner has left the class, or no longer has the mark {@code after}. */
-        Stream<Change> undo(LastingIds ids, Map<String, Entry> rows) {
+        Stream<Change> undo(StableIds ids, Map<String, Entry> rows) {
             return ids.find(learnerIds).stream()
                     .filter(person -> markIn(rows, person.key(), exercise).equals(after))
                     .map(person -> new Change(person, exercise, before));

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.gradebook.Entry;
-import quorumbook.repl.grading.roster.LastingIds;
+import quorumbook.repl.grading.roster.StableIds;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.MarkedWork;
@@ -28,7 +28,7 @@ final class PageMarks {
     record Content(List<SavedMark> marks) {}
 
     /**
-     * @param student the ids that identify the student across runs; see {@link LastingIds}
+     * @param student the ids that identify the student across runs; see {@link StableIds}
      * @param mark empty if the teacher has removed the mark in the page
      * @param replaced the earlier marks that this mark has replaced, in the form of {@link Mark#quoted}
      */
@@ -56,7 +56,7 @@ final class PageMarks {
     }
 
     void add(List<Change> changes, ClassScores before) throws IOException {
-        LastingIds ids = before.gradeClass().ids();
+        StableIds ids = before.gradeClass().ids();
         Map<String, Entry> rows = before.rows();
         for (Change change : changes) {
             Predicate<SavedMark> isSameWork = each -> each.exercise().equals(change.exercise())

@@ -98,7 +98,7 @@ final class RunComparison {
         boolean hasLeft = gradeClass
                 .people()
                 .matching()
-                .filter(each -> each.left().contains(row.key()))
+                .filter(each -> each.departedKeys().contains(row.key()))
                 .isPresent();
         if (!hasLeft) {
             addLostExtensions(

@@ -96,9 +96,9 @@ public record MoodleWorksheet(
 
     /** The time of the last grade. Moodle writes it in the teacher's language, but PHP's {@code strtotime} reads only English. */
     private static String gradeModifiedTime(MoodleRow row) {
-        return row.graded().equals(Arrival.UNKNOWN)
+        return row.gradedAt().equals(Arrival.UNKNOWN)
                 ? row.cells().cell(Column.GRADE_MODIFIED)
-                : row.graded().time().replace('T', ' ');
+                : row.gradedAt().time().replace('T', ' ');
     }
 
     /** Warns about the rows that Moodle will skip without an error, and about existing grades that the file will replace. */
@@ -116,7 +116,8 @@ public record MoodleWorksheet(
                 SiteCsv.describeReplacedGrade(name, row.number(Column.GRADE), grade.get())
                         .ifPresent(replaced::add);
             }
-            if (row.graded().equals(Arrival.UNKNOWN) && !gradeModifiedTime(row).matches("-?")) {
+            if (row.gradedAt().equals(Arrival.UNKNOWN)
+                    && !gradeModifiedTime(row).matches("-?")) {
                 undated.add(name);
             }
         }

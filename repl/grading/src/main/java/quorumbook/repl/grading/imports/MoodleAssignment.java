@@ -24,7 +24,7 @@ public record MoodleAssignment(
         Map<String, Set<String>> recipients) {
     /** The modification time of the newest worksheet's file. */
     public Instant worksheetSavedAt() {
-        return rows.values().stream().map(MoodleRow::saved).findFirst().orElse(Instant.MIN);
+        return rows.values().stream().map(MoodleRow::savedAt).findFirst().orElse(Instant.MIN);
     }
 
     public boolean hasGroups() {

@@ -89,8 +89,8 @@ final class MoodleClass {
     /** The time of the latest hand-in or grade in the worksheet. It orders the worksheets, which do not contain their download time. */
     private String latestTime(WorksheetFile file) {
         return rows(file).values().stream()
-                .flatMap(
-                        each -> Stream.of(each.submitted().time(), each.graded().time()))
+                .flatMap(each ->
+                        Stream.of(each.submittedAt().time(), each.gradedAt().time()))
                 .max(Comparator.naturalOrder())
                 .orElse("");
     }
@@ -147,7 +147,7 @@ final class MoodleClass {
                 key,
                 participants.student(participant),
                 relevantRows.get(0).isDraft(),
-                relevantRows.stream().map(MoodleRow::submitted).distinct().toList());
+                relevantRows.stream().map(MoodleRow::submittedAt).distinct().toList());
     }
 
     /** The learner's key. An ambiguous name gets the participant number, because the download shows a shared name only if both uploaded. */

@@ -19,15 +19,15 @@ import quorumbook.repl.grading.intake.Identity;
  *
  * @param matched by the learner's key; a student has several keys if they handed in through several channels
  * @param unmatched by the learner's key, the students to whom the submission could belong; an empty list if it matches no student
- * @param left the keys of learners who were only on an earlier roster; they are in neither map
- * @param ofChangedRows the keys that matched a row which the roster no longer has
+ * @param departedKeys the keys of learners who were only on an earlier roster; they are in neither map
+ * @param keysOfChangedRows the keys that matched a row which the roster no longer has
  */
 public record Matching(
         Roster roster,
         Map<String, Student> matched,
         Map<String, List<Student>> unmatched,
-        List<String> left,
-        Set<String> ofChangedRows) {
+        List<String> departedKeys,
+        Set<String> keysOfChangedRows) {
 
     private static final String PREFIX = "--roster: ";
 
@@ -40,26 +40,26 @@ public record Matching(
 
     /** @param learners by their keys */
     public static Matching of(Roster roster, Map<String, Identity> learners) {
-        Lookup lookup = new Lookup(roster);
-        Map<String, Lookup.Candidates> found = new HashMap<>();
-        Map<Claim, Integer> claims = new HashMap<>();
+        StudentLookup lookup = new StudentLookup(roster);
+        Map<String, StudentLookup.Candidates> candidatesByKey = new HashMap<>();
+        Map<StudentOnSite, Integer> matchCounts = new HashMap<>();
         learners.forEach((key, identity) -> {
-            Lookup.Candidates candidates = lookup.candidates(key, identity);
-            found.put(key, candidates);
+            StudentLookup.Candidates candidates = lookup.candidates(key, identity);
+            candidatesByKey.put(key, candidates);
             if (candidates.students().size() == 1) {
-                claims.merge(new Claim(candidates.students().get(0), identity.site()), 1, Integer::sum);
+                matchCounts.merge(new StudentOnSite(candidates.students().get(0), identity.site()), 1, Integer::sum);
             }
         });
         Map<String, Student> matched = new HashMap<>();
         Map<String, List<Student>> unmatched = new HashMap<>();
         learners.forEach((key, identity) -> {
-            Lookup.Candidates candidates = Objects.requireNonNull(found.get(key));
+            StudentLookup.Candidates candidates = Objects.requireNonNull(candidatesByKey.get(key));
             List<Student> students = candidates.students();
             // Two learners of one course site are different people, so a name alone must not match both to the same
             // student.
             if (students.size() == 1
-                    && (candidates.basis() == Lookup.Basis.ID
-                            || claims.getOrDefault(new Claim(students.get(0), identity.site()), 0) == 1)) {
+                    && (candidates.matchedBy() == StudentLookup.MatchedBy.ID
+                            || matchCounts.getOrDefault(new StudentOnSite(students.get(0), identity.site()), 0) == 1)) {
                 matched.put(key, students.get(0));
             } else {
                 unmatched.put(key, students);
@@ -68,7 +68,7 @@ public record Matching(
         return new Matching(roster, matched, unmatched, List.of(), Set.of());
     }
 
-    private record Claim(Student student, Identity.Site site) {}
+    private record StudentOnSite(Student student, Identity.Site site) {}
 
     /** The students to whom no submission was matched, in the roster's order. */
     public List<Student> absent() {
@@ -101,10 +101,10 @@ public record Matching(
     /** The problems, followed by the students who have left the course or have no submission. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(problems());
-        if (!left.isEmpty()) {
+        if (!departedKeys.isEmpty()) {
             remarks.add(PREFIX
                     + "These learners are no longer on the roster, so the files for course sites leave them out: "
-                    + String.join(", ", left) + ".");
+                    + String.join(", ", departedKeys) + ".");
         }
         List<Student> absent = absent();
         if (!absent.isEmpty()) {
@@ -128,7 +128,7 @@ public record Matching(
         unmatched.keySet().stream()
                 .filter(each -> students.equals(unmatched.get(each)))
                 .forEach(keys::add);
-        String template = ofChangedRows.contains(key)
+        String template = keysOfChangedRows.contains(key)
                 ? "belonged to a row of the roster that has changed. If that student is now %s, write '%s' into their cell of the column 'Quorumbook'."
                 : "has the name of %s, but another submission fits that student too. If all are theirs, merge them in the classroom, or write '%s' into their cell of the column 'Quorumbook'.";
         return template.formatted(names, String.join(" ", keys));

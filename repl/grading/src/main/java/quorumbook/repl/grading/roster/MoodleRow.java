@@ -12,16 +12,16 @@ import quorumbook.repl.grading.intake.Arrival;
 /**
  * What Moodle's English or German grading worksheet says about one student ({@code mod/assign/gradingtable.php}).
  *
- * @param saved the time at which the worksheet's file was saved
+ * @param savedAt the time at which the worksheet's file was saved
  */
-public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival graded) {
+public record MoodleRow(Student cells, Instant savedAt, Arrival submittedAt, Arrival gradedAt) {
     private static final Pattern LATE =
             Pattern.compile(" - (?:(\\d{1,4}) (?:days?|Tage?) )?[^-]*(?:late|zu spät|später)(?: - |$)");
     private static final Pattern DRAFT = Pattern.compile("Draft|Entwurf");
     private static final Pattern OVERDUE = Pattern.compile("overdue|überschritten");
 
-    public static MoodleRow of(Student cells, Instant saved) {
-        return new MoodleRow(cells, saved, cells.time(Column.SUBMISSION_MODIFIED), cells.time(Column.GRADE_MODIFIED));
+    public static MoodleRow of(Student cells, Instant savedAt) {
+        return new MoodleRow(cells, savedAt, cells.time(Column.SUBMISSION_MODIFIED), cells.time(Column.GRADE_MODIFIED));
     }
 
     public boolean isDraft() {
@@ -36,7 +36,7 @@ public record MoodleRow(Student cells, Instant saved, Arrival submitted, Arrival
 
     /** Whether the student had handed in nothing, and the worksheet says "overdue" or was saved after {@code due}. */
     public boolean isMissingAfter(Instant due) {
-        boolean isAfter = OVERDUE.matcher(cells.cell(Column.STATUS)).find() || saved.isAfter(due);
+        boolean isAfter = OVERDUE.matcher(cells.cell(Column.STATUS)).find() || savedAt.isAfter(due);
         return isAfter && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
     }
 

@@ -30,24 +30,25 @@ public final class Participants {
     /** Each participant's ids, including those in older worksheets, because an email address may have changed. */
     private final Map<String, Set<String>> idsOfParticipant = new HashMap<>();
 
-    private final Set<String> perhapsSplit = new TreeSet<>();
+    private final Set<String> possiblyDuplicatedNames = new TreeSet<>();
     private final Optional<Roster> roster;
 
     /**
      * @param worksheets the newest first
      * @param replaced the older worksheets that newer downloads have replaced
      */
-    public Participants(Optional<Roster> given, List<Roster> worksheets, List<Roster> replaced) {
+    public Participants(Optional<Roster> teacherRoster, List<Roster> worksheets, List<Roster> replaced) {
         Stream.concat(worksheets.stream(), replaced.stream())
                 .flatMap(each -> each.students().stream())
                 .forEach(row -> ids(row).forEach(idsOfParticipant.computeIfAbsent(
                         row.participant(), any -> new LinkedHashSet<>())::add));
-        given.ifPresent(own -> own.students().forEach(each -> index(each, add(each))));
+        teacherRoster.ifPresent(own -> own.students().forEach(each -> index(each, add(each))));
         // Join the anonymous worksheets last, because a later worksheet may reveal who an anonymous participant is.
         worksheets.stream()
                 .sorted(Comparator.comparing(each -> each.students().get(0).isAnonymous()))
                 .forEach(this::join);
-        roster = given.or(() -> worksheets.stream().findFirst())
+        roster = teacherRoster
+                .or(() -> worksheets.stream().findFirst())
                 .map(first -> new Roster(
                         students, first.headings(), first.pointsPossible(), first.grades(), first.remarks()));
     }
@@ -60,25 +61,30 @@ public final class Participants {
                     .or(() ->
                             allIds(row).map(byId::get).filter(Objects::nonNull).findFirst())
                     .or(() -> names.getOrDefault(Spelling.letters(row.name()), 0L) == 1
-                            ? onlyNamesake(row)
+                            ? onlyIndexWithName(row)
                             : Optional.empty())
                     .orElseGet(() -> add(row));
-            Student known = students.get(position);
-            if (known.participant().isEmpty()) {
+            Student existingStudent = students.get(position);
+            if (existingStudent.participant().isEmpty()) {
                 students.set(
                         position,
-                        new Student(known.line(), known.name(), known.canvasId(), row.participant(), known.cells()));
+                        new Student(
+                                existingStudent.line(),
+                                existingStudent.name(),
+                                existingStudent.canvasId(),
+                                row.participant(),
+                                existingStudent.cells()));
             }
             byParticipant.put(row.participant(), position);
             index(row, position);
         }
     }
 
-    private Optional<Integer> onlyNamesake(Student row) {
-        Set<Integer> named = named(row.name());
-        Optional<Integer> only = named.stream().findFirst().filter(any -> named.size() == 1);
+    private Optional<Integer> onlyIndexWithName(Student row) {
+        Set<Integer> indices = indicesWithName(row.name());
+        Optional<Integer> only = indices.stream().findFirst().filter(any -> indices.size() == 1);
         if (only.isPresent() && differInAnId(row, students.get(only.get()))) {
-            perhapsSplit.add(row.name());
+            possiblyDuplicatedNames.add(row.name());
             return Optional.empty();
         }
         return only;
@@ -112,7 +118,7 @@ public final class Participants {
                 .map(id -> id + " " + Spelling.id(student.cell(id)));
     }
 
-    private Set<Integer> named(String name) {
+    private Set<Integer> indicesWithName(String name) {
         return byName.getOrDefault(Spelling.letters(name), Set.of());
     }
 
@@ -126,12 +132,12 @@ public final class Participants {
     }
 
     /** The names for which one student may have become two rows: the rows' ids differ, but no single file has both rows. */
-    public Set<String> perhapsSplit() {
-        return Collections.unmodifiableSet(perhapsSplit);
+    public Set<String> possiblyDuplicatedNames() {
+        return Collections.unmodifiableSet(possiblyDuplicatedNames);
     }
 
     public boolean isAmbiguous(String name) {
-        return named(name).size() > 1;
+        return indicesWithName(name).size() > 1;
     }
 
     /** Whether the teacher has assigned the submission with this key to a student in the roster. */

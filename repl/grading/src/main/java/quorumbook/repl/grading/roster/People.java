@@ -24,13 +24,13 @@ public final class People {
     private final Map<String, Person> byKey = new HashMap<>();
     private final Map<Student, Person> byStudent = new HashMap<>();
     private final Optional<Matching> matching;
-    private final Optional<Lookup> lookup;
+    private final Optional<StudentLookup> lookup;
     private final Learners learners;
 
     private People(Learners learners, Optional<Matching> matching) {
         this.learners = learners;
         this.matching = matching;
-        this.lookup = matching.map(each -> new Lookup(each.roster()));
+        this.lookup = matching.map(each -> new StudentLookup(each.roster()));
     }
 
     /** Applies the teacher's merges and removals to these keys, and matches the rest with the roster. */
@@ -48,9 +48,9 @@ public final class People {
                 roster.map(students -> Matching.of(students, identities))
                         .map(new RosterHistory(learners.students())::apply));
         people.matching.ifPresent(found -> people.addStudents(found, sources));
-        sources.forEach((key, own) -> {
-            if (!people.byKey.containsKey(own.get(0))) {
-                people.add(new Person(key, learners.identity(key), Optional.empty(), List.of(own)));
+        sources.forEach((key, ownKeys) -> {
+            if (!people.byKey.containsKey(ownKeys.get(0))) {
+                people.add(new Person(key, learners.identity(key), Optional.empty(), List.of(ownKeys)));
             }
         });
         return people;
@@ -66,20 +66,20 @@ public final class People {
                 .forEach((key, student) ->
                         rows.computeIfAbsent(student, any -> new ArrayList<>()).add(key));
         for (Student student : found.roster().students()) {
-            List<String> own = rows.getOrDefault(student, List.of());
-            if (own.isEmpty() && student.isTestStudent()) {
+            List<String> ownKeys = rows.getOrDefault(student, List.of());
+            if (ownKeys.isEmpty() && student.isTestStudent()) {
                 continue;
             }
             // Prefer a course site's key, because its identity has the id that the site's import needs.
-            String key = own.stream()
+            String key = ownKeys.stream()
                     .min(Comparator.comparing(
                             each -> !learners.identity(each).site().isCourseSite()))
                     .orElseGet(() -> freeKey(student, taken));
             add(new Person(
                     key,
-                    own.isEmpty() ? Identity.named(student.label()) : learners.identity(key),
+                    ownKeys.isEmpty() ? Identity.named(student.label()) : learners.identity(key),
                     Optional.of(student),
-                    own.stream()
+                    ownKeys.stream()
                             .map(each -> sources.getOrDefault(each, List.of()))
                             .toList()));
         }
@@ -141,7 +141,7 @@ public final class People {
         String letters = Spelling.letters(text);
         List<Person> found = all.stream()
                 .filter(person -> students.isEmpty()
-                        ? lastingIds(person).map(Spelling::id).anyMatch(Spelling.id(text)::equals)
+                        ? stableIds(person).map(Spelling::id).anyMatch(Spelling.id(text)::equals)
                                 || Spelling.rotations(person.identity().name()).contains(letters)
                         : person.student().filter(students::contains).isPresent())
                 .toList();
@@ -155,7 +155,7 @@ public final class People {
     }
 
     /** Only Gradescope gives ids that a teacher knows: the student id and the email address. Other sites use their internal numbers. */
-    private static Stream<String> lastingIds(Person person) {
+    private static Stream<String> stableIds(Person person) {
         Identity identity = person.identity();
         return identity.site() == Identity.Site.GRADESCOPE
                 ? Stream.of(person.key(), identity.id(), identity.login()).filter(each -> !each.isEmpty())
@@ -163,7 +163,7 @@ public final class People {
     }
 
     /** The error message for a text for which {@link #find} has found no person. */
-    public static String unknown(String text, String where) {
+    public static String notFoundMessage(String text, String where) {
         return "%s: '%s' is nobody in this class. Write a name or key as the class report shows it, or an id from --roster."
                 .formatted(where, text);
     }

@@ -47,13 +47,13 @@ final class RosterFile {
         Map<Column, String> headings = new EnumMap<>(Column.class);
         table.columns()
                 .forEach((column, index) -> headings.put(column, table.header().get(index)));
-        refuseForeignWorksheet(table);
+        rejectUnsupportedLanguage(table);
         if (!headings.isEmpty()) {
             RosterLayout.check(table, remarks::add);
         }
         List<Student> students = students(table);
         if (students.isEmpty()) {
-            throw refused(Stream.concat(
+            throw unusableRoster(Stream.concat(
                             Stream.of(
                                     "it lists no student. Give a gradebook export, or a list with one name per line."),
                             remarks.stream())
@@ -64,7 +64,7 @@ final class RosterFile {
     }
 
     /** Rejects a Moodle worksheet in an unsupported language. Its rows begin with a word and a number, and have a maximum such as 10.00. */
-    private void refuseForeignWorksheet(Table<Column> table) {
+    private void rejectUnsupportedLanguage(Table<Column> table) {
         List<Row> rows =
                 table.rows().stream().skip(table.header().isEmpty() ? 1 : 0).toList();
         boolean looksLikeWorksheet = !rows.isEmpty()
@@ -75,7 +75,7 @@ final class RosterFile {
         if (looksLikeWorksheet
                 && table.columns().getOrDefault(Column.ID, -1) != 0
                 && !table.columns().containsKey(Column.GRADE_MODIFIED)) {
-            throw refused(
+            throw unusableRoster(
                     "it looks like Moodle's grading worksheet, but its headings are neither English nor German. Choose one of these languages in Moodle's user menu for the download and for the upload.");
         }
     }
@@ -95,7 +95,7 @@ final class RosterFile {
 
     private List<Student> students(Table<Column> table) {
         List<Student> students = new ArrayList<>();
-        Set<Map<Column, String>> seen = new HashSet<>();
+        Set<Map<Column, String>> seenRows = new HashSet<>();
         Map<String, List<Row>> leftOut = new LinkedHashMap<>();
         boolean hasUnknownHeadings = table.header().isEmpty() && beginsWithHeadings(table.rows());
         for (Row row : table.rows()) {
@@ -109,7 +109,7 @@ final class RosterFile {
             Optional<String> reason = hasUnknownHeadings
                             && row.equals(table.rows().get(0))
                     ? Optional.of("these headings are not understood, so the columns are told apart by their content")
-                    : whyLeftOut(student, seen);
+                    : whyLeftOut(student, seenRows);
             reason.ifPresentOrElse(
                     why -> leftOut.computeIfAbsent(why, any -> new ArrayList<>())
                             .add(row),
@@ -119,7 +119,7 @@ final class RosterFile {
         return students;
     }
 
-    private static Optional<String> whyLeftOut(Student student, Set<Map<Column, String>> seen) {
+    private static Optional<String> whyLeftOut(Student student, Set<Map<Column, String>> seenRows) {
         if (student.label().isEmpty()) {
             return Optional.of("a row without a name or id is left out");
         }
@@ -127,7 +127,7 @@ final class RosterFile {
             return Optional.of("staff is left out");
         }
         // Two rows with the same name and no id may be two students. Two equal rows with an id are the same student.
-        return hasId(student) && !seen.add(student.cells())
+        return hasId(student) && !seenRows.add(student.cells())
                 ? Optional.of("a student who is listed again counts once")
                 : Optional.empty();
     }
@@ -175,16 +175,16 @@ final class RosterFile {
 
     private Table<Column> table() {
         if (!Files.isRegularFile(file)) {
-            throw refused("there is no such file.");
+            throw unusableRoster("there is no such file.");
         }
         try {
             return Table.read(file, MAX_BYTES, new RosterLayout(), remarks::add);
         } catch (IOException e) {
-            throw refused(e.getMessage() + ".");
+            throw unusableRoster(e.getMessage() + ".");
         }
     }
 
-    private IllegalArgumentException refused(String why) {
+    private IllegalArgumentException unusableRoster(String why) {
         return new IllegalArgumentException("Cannot use the roster " + file + ": " + why);
     }
 
@@ -214,14 +214,15 @@ final class RosterFile {
 
     private static String name(Map<Column, String> cells) {
         String first = cells.getOrDefault(Column.FIRST_NAME, "");
-        String whole = cells.getOrDefault(Column.NAME, "");
+        String fullName = cells.getOrDefault(Column.NAME, "");
         // If there is a first-name column, "Name" is the family name, unless it contains the first name.
         String last = cells.getOrDefault(Column.LAST_NAME, "");
-        if (!whole.isEmpty()
-                && (!last.isEmpty() || List.of(whole.split("[ ,]+", -1)).containsAll(List.of(first.split(" ", -1))))) {
-            return whole;
+        if (!fullName.isEmpty()
+                && (!last.isEmpty()
+                        || List.of(fullName.split("[ ,]+", -1)).containsAll(List.of(first.split(" ", -1))))) {
+            return fullName;
         }
-        return (first + " " + (last.isEmpty() ? whole : last)).strip();
+        return (first + " " + (last.isEmpty() ? fullName : last)).strip();
     }
 
     /** Without a header, a cell is an email address, an id if it is one word with a digit, or else a part of the name. */

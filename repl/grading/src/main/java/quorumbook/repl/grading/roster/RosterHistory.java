@@ -21,15 +21,15 @@ import quorumbook.repl.grading.intake.Learners;
 public record RosterHistory(Map<String, List<String>> students) {
     private static final int DIGEST_LENGTH = 16;
 
-    Matching apply(Matching now) {
+    Matching apply(Matching current) {
         Set<String> onRoster =
-                now.roster().students().stream().map(RosterHistory::digests).collect(Collectors.toSet());
-        List<Student> newcomers = now.roster().students().stream()
+                current.roster().students().stream().map(RosterHistory::digests).collect(Collectors.toSet());
+        List<Student> newcomers = current.roster().students().stream()
                 .filter(each -> !students.containsKey(digests(each)))
                 .toList();
-        Map<String, List<Student>> unmatched = new HashMap<>(now.unmatched());
-        Set<String> left = new TreeSet<>();
-        Set<String> ofChangedRows = new TreeSet<>();
+        Map<String, List<Student>> unmatched = new HashMap<>(current.unmatched());
+        Set<String> departedKeys = new TreeSet<>();
+        Set<String> keysOfChangedRows = new TreeSet<>();
         students.forEach((former, keys) -> {
             for (String key : keys) {
                 if (unmatched.containsKey(key) && !onRoster.contains(former)) {
@@ -37,26 +37,27 @@ public record RosterHistory(Map<String, List<String>> students) {
                             .filter(each -> mayBeSame(former, digests(each)))
                             .toList();
                     unmatched.put(key, successors);
-                    ofChangedRows.add(key);
+                    keysOfChangedRows.add(key);
                     if (successors.isEmpty()) {
-                        left.add(key);
+                        departedKeys.add(key);
                     }
                 }
             }
         });
-        unmatched.keySet().removeAll(left);
-        return new Matching(now.roster(), now.matched(), unmatched, List.copyOf(left), ofChangedRows);
+        unmatched.keySet().removeAll(departedKeys);
+        return new Matching(
+                current.roster(), current.matched(), unmatched, List.copyOf(departedKeys), keysOfChangedRows);
     }
 
     /** The history to store for the next run. A new student is not stored while an unmatched submission may belong to that student. */
-    public Map<String, List<String>> after(Matching now) {
+    public Map<String, List<String>> updatedWith(Matching current) {
         Map<String, List<String>> next = new HashMap<>();
         students.forEach((student, keys) -> next.put(student, new ArrayList<>(keys)));
-        next.values().forEach(keys -> keys.removeAll(now.matched().keySet()));
-        now.roster().students().stream()
-                .filter(student -> now.unmatched().values().stream().noneMatch(owners -> owners.contains(student)))
+        next.values().forEach(keys -> keys.removeAll(current.matched().keySet()));
+        current.roster().students().stream()
+                .filter(student -> current.unmatched().values().stream().noneMatch(owners -> owners.contains(student)))
                 .forEach(student -> next.putIfAbsent(digests(student), new ArrayList<>()));
-        now.matched()
+        current.matched()
                 .forEach((key, student) ->
                         Optional.ofNullable(next.get(digests(student))).ifPresent(keys -> keys.add(key)));
         return next;

@@ -15,11 +15,11 @@ import quorumbook.repl.grading.table.Table;
 final class RosterLayout implements Layout<Column> {
     private static final Pattern ID =
             Pattern.compile("(Participant |Teilnehmer/in ?|\\p{Alpha}{0,3})\\d{3,}\\p{Alpha}?");
-    private static final Pattern ADDRESS = Pattern.compile("\\S+@\\S+");
+    private static final Pattern EMAIL_ADDRESS = Pattern.compile("\\S+@\\S+");
     private static final Pattern DIGIT = Pattern.compile("\\d");
 
     /** An id that a spreadsheet has damaged, such as 2.021E+11 or #N/A. */
-    private static final Pattern DAMAGED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+|#[A-Z/0]+[!?]?");
+    private static final Pattern DAMAGED_ID = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+|#[A-Z/0]+[!?]?");
 
     @Override
     public Optional<Column> column(String heading) {
@@ -36,14 +36,14 @@ final class RosterLayout implements Layout<Column> {
     public boolean isData(Map<Column, String> cells) {
         boolean isLabelled = cells.values().stream().anyMatch(cell -> cell.endsWith(":") || cell.endsWith("："));
         return !isLabelled
-                && (ADDRESS.matcher(cells.getOrDefault(Column.EMAIL, "")).matches()
+                && (EMAIL_ADDRESS.matcher(cells.getOrDefault(Column.EMAIL, "")).matches()
                         || ids(cells).anyMatch(ID.asMatchPredicate()));
     }
 
     /** @throws IllegalArgumentException for a row whose cells are shifted */
     static void check(Table<Column> table, Consumer<String> remarks) {
         for (Row row : table.rows()) {
-            Optional<Integer> index = misplaced(table, row).map(table.columns()::get);
+            Optional<Integer> index = misplacedColumn(table, row).map(table.columns()::get);
             if (index.isPresent()) {
                 throw table.refused(
                         row,
@@ -57,13 +57,13 @@ final class RosterLayout implements Layout<Column> {
         table.remark(uneven, "the header has another number of cells, so check the columns of this row")
                 .ifPresent(remarks);
         List<Row> damaged = table.rows().stream()
-                .filter(row -> ids(table.cells(row)).anyMatch(DAMAGED.asMatchPredicate()))
+                .filter(row -> ids(table.cells(row)).anyMatch(DAMAGED_ID.asMatchPredicate()))
                 .toList();
         table.remark(damaged, "a spreadsheet has damaged the id, so export the roster again")
                 .ifPresent(remarks);
     }
 
-    private static Optional<Column> misplaced(Table<Column> table, Row row) {
+    private static Optional<Column> misplacedColumn(Table<Column> table, Row row) {
         Map<Column, String> cells = table.cells(row);
         String email = cells.getOrDefault(Column.EMAIL, "");
         String number = cells.getOrDefault(Column.NUMBER, cells.getOrDefault(Column.ID, ""));

@@ -18,7 +18,7 @@ import quorumbook.repl.grading.intake.Arrival;
  */
 public record Student(long line, String name, String canvasId, String participant, Map<Column, String> cells) {
     private static final Pattern SPECIAL_CHARACTERS = Pattern.compile("amp;|[&<>\"`|':\\\\/_\\s]");
-    private static final List<DateTimeFormatter> TIMES = List.of(
+    private static final List<DateTimeFormatter> TIME_FORMATS = List.of(
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, h:mm a", Locale.US),
             DateTimeFormatter.ofPattern("EEEE, [d MMMM][MMMM d,] uuuu, H:mm", Locale.US),
             DateTimeFormatter.ofPattern("EEEE, d. MMMM uuuu, H:mm", Locale.GERMAN));
@@ -51,7 +51,7 @@ public record Student(long line, String name, String canvasId, String participan
 
     static Arrival time(String cell) {
         String text = cell.replaceAll("\\p{Zs}+", " ").strip();
-        return TIMES.stream()
+        return TIME_FORMATS.stream()
                 .filter(any -> text.contains(":"))
                 .map(format -> Arrival.parse(text, format))
                 .filter(time -> !time.equals(Arrival.UNKNOWN))

@@ -202,8 +202,8 @@ final class OverridesFile implements Layout<String> {
 
     /** Finds the student of a line whose unknown name matched in an earlier run. The student was then renamed, or has left the class. */
     private Optional<Person> formerlyCalled(String student, String digest, String where) {
-        String key =
-                memory.learner(digest).orElseThrow(() -> new IllegalArgumentException(People.unknown(student, where)));
+        String key = memory.learner(digest)
+                .orElseThrow(() -> new IllegalArgumentException(People.notFoundMessage(student, where)));
         Optional<Person> person = people.owner(key)
                 .or(() -> people.all().stream()
                         .filter(each -> each.key().equals(key))

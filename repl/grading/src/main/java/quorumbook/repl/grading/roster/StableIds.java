@@ -11,10 +11,10 @@ import java.util.stream.Stream;
  * Recognizes a person in a later run. A person's key (their name in the results) can change when they first hand in, or when their roster
  * row is corrected.
  */
-public final class LastingIds {
+public final class StableIds {
     private final Map<String, List<Person>> owners = new HashMap<>();
 
-    public LastingIds(People people) {
+    public StableIds(People people) {
         people.all()
                 .forEach(person -> all(person)
                         .forEach(id -> owners.computeIfAbsent(id, any -> new ArrayList<>())

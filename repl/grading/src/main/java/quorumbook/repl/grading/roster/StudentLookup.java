@@ -10,9 +10,9 @@ import java.util.function.Function;
 import quorumbook.repl.grading.intake.Identity;
 
 /** Finds the students on a roster to whom one submission could belong. */
-final class Lookup {
+final class StudentLookup {
     /** A shorter number in a file's name may be that of the assignment. */
-    private static final int SHORTEST_ID = 4;
+    private static final int MIN_ID_LENGTH = 4;
 
     private final Map<Field, Map<String, List<Student>>> index = new EnumMap<>(Field.class);
 
@@ -41,14 +41,14 @@ final class Lookup {
     }
 
     /** Whether a match is based on an id, or only on a name. */
-    enum Basis {
+    enum MatchedBy {
         ID,
         NAME
     }
 
-    record Candidates(List<Student> students, Basis basis) {}
+    record Candidates(List<Student> students, MatchedBy matchedBy) {}
 
-    Lookup(Roster roster) {
+    StudentLookup(Roster roster) {
         for (Field field : Field.values()) {
             Map<String, List<Student>> students = new HashMap<>();
             for (Student student : roster.students()) {
@@ -65,20 +65,20 @@ final class Lookup {
     Candidates candidates(String key, Identity identity) {
         List<Student> assigned = byId(Field.KEY, key);
         if (!assigned.isEmpty()) {
-            return new Candidates(assigned, Basis.ID);
+            return new Candidates(assigned, MatchedBy.ID);
         }
         // In a classroom a learner can type another student's id, so an id is no stronger evidence than a name.
-        Basis byId = identity.site() == Identity.Site.CLASSROOM ? Basis.NAME : Basis.ID;
-        List<Student> identified = identified(identity);
-        if (!identified.isEmpty()) {
-            return new Candidates(identified, byId);
+        MatchedBy byId = identity.site() == Identity.Site.CLASSROOM ? MatchedBy.NAME : MatchedBy.ID;
+        List<Student> idMatches = idMatches(identity);
+        if (!idMatches.isEmpty()) {
+            return new Candidates(idMatches, byId);
         }
-        List<Student> named = find(Field.NAME, Spelling.letters(identity.name())).stream()
+        List<Student> nameMatches = find(Field.NAME, Spelling.letters(identity.name())).stream()
                 .filter(student -> !hasAnotherId(student, identity))
                 .toList();
-        return named.isEmpty() && !identity.site().isCourseSite()
+        return nameMatches.isEmpty() && !identity.site().isCourseSite()
                 ? new Candidates(byIdAndName(identity.name()), byId)
-                : new Candidates(named, Basis.NAME);
+                : new Candidates(nameMatches, MatchedBy.NAME);
     }
 
     /**
@@ -87,21 +87,26 @@ final class Lookup {
      */
     private List<Student> byIdAndName(String text) {
         List<String> parts = Spelling.parts(text);
-        List<List<Student>> names = mentions(parts, run -> find(Field.NAME, run));
-        List<Student> named = names.stream().flatMap(List::stream).toList();
-        List<Student> numbered = mentions(
+        List<List<Student>> names = mentions(parts, joinedParts -> find(Field.NAME, joinedParts));
+        List<Student> nameMatches = names.stream().flatMap(List::stream).toList();
+        List<Student> numberMatches = mentions(
                         parts,
-                        run -> byId(Field.NUMBER, run).stream()
-                                .filter(student -> run.length() >= SHORTEST_ID || named.equals(List.of(student)))
+                        joinedParts -> byId(Field.NUMBER, joinedParts).stream()
+                                .filter(student ->
+                                        joinedParts.length() >= MIN_ID_LENGTH || nameMatches.equals(List.of(student)))
                                 .toList())
                 .stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        if (numbered.isEmpty() || named.isEmpty()) {
-            return numbered.stream().filter(student -> student.name().isEmpty()).toList();
+        if (numberMatches.isEmpty() || nameMatches.isEmpty()) {
+            return numberMatches.stream()
+                    .filter(student -> student.name().isEmpty())
+                    .toList();
         }
-        return names.stream().allMatch(namesakes -> namesakes.containsAll(numbered)) ? numbered : both(numbered, named);
+        return names.stream().allMatch(studentsWithName -> studentsWithName.containsAll(numberMatches))
+                ? numberMatches
+                : union(numberMatches, nameMatches);
     }
 
     /** The students that each sequence of adjacent parts matches. The longest sequence wins, so 张三丰 does not match 张三. */
@@ -120,13 +125,13 @@ final class Lookup {
         return mentions;
     }
 
-    private List<Student> identified(Identity identity) {
+    private List<Student> idMatches(Identity identity) {
         return switch (identity.site()) {
             case CANVAS -> byId(Field.CANVAS_ID, identity.id());
             case MOODLE -> byId(Field.PARTICIPANT, identity.id());
             case BLACKBOARD -> byId(Field.ACCOUNT, identity.login());
-            case GRADESCOPE -> both(byId(Field.ACCOUNT, identity.login()), byId(Field.NUMBER, identity.id()));
-            case NONE, CLASSROOM -> both(byId(Field.ACCOUNT, identity.name()), byId(Field.NUMBER, identity.name()));
+            case GRADESCOPE -> union(byId(Field.ACCOUNT, identity.login()), byId(Field.NUMBER, identity.id()));
+            case NONE, CLASSROOM -> union(byId(Field.ACCOUNT, identity.name()), byId(Field.NUMBER, identity.name()));
         };
     }
 
@@ -150,7 +155,7 @@ final class Lookup {
         return index.getOrDefault(field, Map.of()).getOrDefault(value, List.of());
     }
 
-    private static List<Student> both(List<Student> some, List<Student> others) {
+    private static List<Student> union(List<Student> some, List<Student> others) {
         return List.of(some, others).stream().flatMap(List::stream).distinct().toList();
     }
 }
