@@ -215,7 +215,7 @@ final class ClassScorer {
     private GradebookFormat.Exercises exercises(List<String> marked) {
         GradeRequest request = gradeClass.request();
         Set<String> listed = new HashSet<>(namedExercises);
-        listed.addAll(request.rubric().listed());
+        listed.addAll(request.rubric().listedExercises());
         listed.addAll(marked);
         List<String> downloaded = gradeClass.downloadedExercises();
         Set<String> shown = AssignedExercises.among(results, listed);

@@ -37,7 +37,7 @@ record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasE
     }
 
     /** A copy in which the rubric sets the shares. Checks that the rubric does not list get one share, whatever the exercise declares. */
-    ExerciseRubric settingShares() {
+    ExerciseRubric withSharesSetByRubric() {
         return new ExerciseRubric(points, checks, hasExtended, true);
     }
 
@@ -52,7 +52,7 @@ record ExerciseRubric(BigDecimal points, Map<String, Share> checks, boolean hasE
      * Whether a failure of the check limits the points of the whole exercise. If the result gives a safety check its own shares, its
      * failure costs only those shares, unless the rubric sets the shares of this exercise.
      */
-    boolean caps(CheckResult check) {
+    boolean capsExercise(CheckResult check) {
         boolean hasOwnShare = !setsShares && check.shares().orElse(0) > 0;
         return of(check.id()).safety() && !hasOwnShare;
     }

@@ -22,7 +22,7 @@ record ExtendedResult(AttemptResult result, Adjustment note) {
         CheckResult extended = stored.check(ExtendedCheck.ID).orElseGet(() -> notRun(stored));
         checks.remove(extended);
         Adjustment note = Adjustment.NONE;
-        if (counts(rubric)) {
+        if (affectsPoints(rubric)) {
             checks.add(extended);
         } else if (rubric.extended().isPresent() && extended.verdict() != Outcome.SKIPPED) {
             note = note.with(sentence(extended.verdict()));
@@ -30,7 +30,7 @@ record ExtendedResult(AttemptResult result, Adjustment note) {
         return new ExtendedResult(stored.withChecks(checks), note);
     }
 
-    static boolean counts(ExerciseRubric rubric) {
+    static boolean affectsPoints(ExerciseRubric rubric) {
         return rubric.extended()
                 .filter(share -> share.safety() || share.shares().signum() > 0)
                 .isPresent();

@@ -33,33 +33,34 @@ final class Formula {
         for (int i = 0; i < result.checks().size(); i++) {
             earned.add(earned(result.checks().get(i), maxByCheck.get(i)));
         }
-        BigDecimal passed = sum(earned);
+        BigDecimal earnedBeforeCap = sum(earned);
         BigDecimal limit = cap();
-        boolean capped = passed.compareTo(limit) > 0;
-        List<BigDecimal> kept = capped ? distribute(limit, earned) : earned;
+        boolean capped = earnedBeforeCap.compareTo(limit) > 0;
+        List<BigDecimal> earnedAfterCap = capped ? distribute(limit, earned) : earned;
         List<CheckPoints> checks = new ArrayList<>();
         for (int i = 0; i < result.checks().size(); i++) {
             CheckResult check = result.checks().get(i);
-            boolean safety = rubric.caps(check);
-            checks.add(new CheckPoints(check.id(), kept.get(i), maxByCheck.get(i), safety, isOpen(check)));
+            boolean safety = rubric.capsExercise(check);
+            checks.add(new CheckPoints(check.id(), earnedAfterCap.get(i), maxByCheck.get(i), safety, isOpen(check)));
         }
-        BigDecimal rest = max.subtract(sum(maxByCheck.subList(0, result.checks().size())));
+        BigDecimal missingChecksPoints =
+                max.subtract(sum(maxByCheck.subList(0, result.checks().size())));
         return new Points(
-                sum(kept),
+                sum(earnedAfterCap),
                 max,
-                open(checks, rest, limit),
+                openPoints(checks, missingChecksPoints, limit),
                 checks,
                 checks,
-                rest,
+                missingChecksPoints,
                 capped ? Optional.of(capExplanation(limit)) : Optional.empty());
     }
 
-    private static BigDecimal earned(CheckResult check, BigDecimal whole) {
+    private static BigDecimal earned(CheckResult check, BigDecimal total) {
         if (check.verdict() == Outcome.PASS) {
-            return whole;
+            return total;
         }
         return check.partial()
-                .map(share -> whole.multiply(BigDecimal.valueOf(share.right()))
+                .map(share -> total.multiply(BigDecimal.valueOf(share.right()))
                         .divide(BigDecimal.valueOf(share.of()), 2, RoundingMode.HALF_UP))
                 .orElse(ZERO);
     }
@@ -72,32 +73,32 @@ final class Formula {
             shares.add(rubric.sharesOf(check));
             absentIds.remove(check.id());
         }
-        shares.add(missing(absentIds));
+        shares.add(sharesOfMissingChecks(absentIds));
         return shares;
     }
 
-    private BigDecimal missing(Set<String> absentIds) {
+    private BigDecimal sharesOfMissingChecks(Set<String> absentIds) {
         int missing = result.declared() - result.checks().size();
         if (missing <= 0) {
             return BigDecimal.ZERO;
         }
-        BigDecimal named =
+        BigDecimal sharesInRubric =
                 absentIds.stream().map(id -> rubric.of(id).shares()).reduce(BigDecimal.ZERO, BigDecimal::add);
-        return named.add(BigDecimal.valueOf(Math.max(0, missing - absentIds.size())));
+        return sharesInRubric.add(BigDecimal.valueOf(Math.max(0, missing - absentIds.size())));
     }
 
     /** Divides the amount in proportion to the parts. The pieces have two decimals, and add up to exactly the amount. */
     static List<BigDecimal> distribute(BigDecimal amount, List<BigDecimal> parts) {
-        BigDecimal whole = sum(parts);
+        BigDecimal total = sum(parts);
         List<BigDecimal> divided = new ArrayList<>();
         BigDecimal seen = BigDecimal.ZERO;
-        BigDecimal given = ZERO;
+        BigDecimal distributed = ZERO;
         for (BigDecimal part : parts) {
             seen = seen.add(part);
             BigDecimal upToHere =
-                    whole.signum() == 0 ? ZERO : amount.multiply(seen).divide(whole, 2, RoundingMode.HALF_UP);
-            divided.add(upToHere.subtract(given));
-            given = upToHere;
+                    total.signum() == 0 ? ZERO : amount.multiply(seen).divide(total, 2, RoundingMode.HALF_UP);
+            divided.add(upToHere.subtract(distributed));
+            distributed = upToHere;
         }
         return divided;
     }
@@ -112,7 +113,7 @@ final class Formula {
     private Optional<CheckResult> failedSafety() {
         return result.checks().stream()
                 .filter(check -> check.verdict() == Outcome.FAIL)
-                .filter(rubric::caps)
+                .filter(rubric::capsExercise)
                 .min((one, other) -> rubric.of(one.id())
                         .cap()
                         .compareTo(rubric.of(other.id()).cap()));
@@ -125,12 +126,12 @@ final class Formula {
                 limit.toPlainString(), max.toPlainString(), Texts.of(failed.claim()), failed.id());
     }
 
-    private BigDecimal open(List<CheckPoints> checks, BigDecimal rest, BigDecimal limit) {
+    private BigDecimal openPoints(List<CheckPoints> checks, BigDecimal missingChecksPoints, BigDecimal limit) {
         BigDecimal open = checks.stream()
                 .filter(CheckPoints::open)
                 .map(each -> each.max().subtract(each.earned()))
                 .reduce(ZERO, BigDecimal::add);
-        BigDecimal all = isLearnerToBlame() ? open : open.add(rest);
+        BigDecimal all = isLearnerToBlame() ? open : open.add(missingChecksPoints);
         // Points above the cap cannot be earned, so they do not count as open.
         BigDecimal earned = checks.stream().map(CheckPoints::earned).reduce(ZERO, BigDecimal::add);
         return all.min(limit.subtract(earned));

@@ -29,16 +29,16 @@ import quorumbook.repl.grading.result.AttemptResult;
 public final class Rubric {
     private final BigDecimal points;
     private final Map<String, ExerciseRubric> exercises;
-    private final Set<String> listed;
+    private final Set<String> listedExercises;
     private final Optional<Path> file;
 
     Rubric(BigDecimal points, Map<String, ExerciseRubric> exercises) {
         this(points, exercises, Set.of(), Optional.empty());
     }
 
-    Rubric(BigDecimal points, Map<String, ExerciseRubric> exercises, Set<String> listed, Optional<Path> file) {
+    Rubric(BigDecimal points, Map<String, ExerciseRubric> exercises, Set<String> listedExercises, Optional<Path> file) {
         this.file = file;
-        this.listed = Set.copyOf(listed);
+        this.listedExercises = Set.copyOf(listedExercises);
         this.points = points;
         this.exercises = Map.copyOf(exercises);
     }
@@ -57,11 +57,11 @@ public final class Rubric {
     /**
      * Reads a course's rubric.
      *
-     * @param known the checks of every exercise; any other name in the file is an error
+     * @param declaredChecks the checks of every exercise; any other name in the file is an error
      * @throws RubricException with file and line, if the rubric is invalid
      */
-    public static Rubric read(Path file, Map<String, DeclaredChecks> known) throws IOException {
-        return RubricFile.read(file, known);
+    public static Rubric read(Path file, Map<String, DeclaredChecks> declaredChecks) throws IOException {
+        return RubricFile.read(file, declaredChecks);
     }
 
     /** The file that the rubric was read from; empty for the default rubric. */
@@ -70,8 +70,8 @@ public final class Rubric {
     }
 
     /** The exercises that the rubric's file names. */
-    public Set<String> listed() {
-        return listed;
+    public Set<String> listedExercises() {
+        return listedExercises;
     }
 
     public Points score(AttemptResult result) {
@@ -91,7 +91,7 @@ public final class Rubric {
 
     /** Whether the extended check must pass for full points. */
     public boolean countsExtended(String exercise) {
-        return ExtendedResult.counts(forExercise(exercise));
+        return ExtendedResult.affectsPoints(forExercise(exercise));
     }
 
     public BigDecimal max(String exercise) {

@@ -28,14 +28,14 @@ import quorumbook.labs.ExtendedCheck;
 final class RubricFile {
     private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(1_000_000);
 
-    private final Map<String, DeclaredChecks> known;
+    private final Map<String, DeclaredChecks> checksByExercise;
 
-    private RubricFile(Map<String, DeclaredChecks> known) {
-        this.known = known;
+    private RubricFile(Map<String, DeclaredChecks> checksByExercise) {
+        this.checksByExercise = checksByExercise;
     }
 
-    static Rubric read(Path file, Map<String, DeclaredChecks> known) throws IOException {
-        return new RubricFile(known)
+    static Rubric read(Path file, Map<String, DeclaredChecks> checksByExercise) throws IOException {
+        return new RubricFile(checksByExercise)
                 .rubric(YamlValue.read(file, "the rubric is empty; it begins with points: or exercises:"), file);
     }
 
@@ -44,14 +44,14 @@ final class RubricFile {
         BigDecimal points = points(keys, ExerciseRubric.DEFAULT_POINTS);
         Map<String, ExerciseRubric> exercises = new LinkedHashMap<>();
         boolean extended = asksForExtended(keys, false);
-        known.forEach((id, declared) ->
+        checksByExercise.forEach((id, declared) ->
                 exercises.put(id, ExerciseRubric.of(points, declared, extendedShare(declared, extended))));
         if (keys.containsKey("exercises")) {
             keys.get("exercises").entries().forEach((id, value) -> {
-                DeclaredChecks declared = known.get(id);
+                DeclaredChecks declared = checksByExercise.get(id);
                 if (declared == null) {
                     throw value.error("there is no exercise '" + id + "'; there are "
-                            + String.join(", ", new TreeSet<>(known.keySet())));
+                            + String.join(", ", new TreeSet<>(checksByExercise.keySet())));
                 }
                 exercises.put(id, exerciseRubric(id, declared, value, points, extended));
             });
@@ -64,7 +64,7 @@ final class RubricFile {
     }
 
     private static ExerciseRubric exerciseRubric(
-            String exercise, DeclaredChecks declared, YamlValue value, BigDecimal otherwise, boolean extended) {
+            String exercise, DeclaredChecks declared, YamlValue value, BigDecimal fallback, boolean extended) {
         if (value.isScalar()) {
             return ExerciseRubric.of(
                     value.number(BigDecimal.ZERO, MAX_POINTS), declared, extendedShare(declared, extended));
@@ -94,37 +94,37 @@ final class RubricFile {
                 throw value.error("no check of " + exercise + " has a share of its points; give one of them 1");
             }
         }
-        ExerciseRubric exerciseRubric = ExerciseRubric.of(points(keys, otherwise), declared, checks);
-        return keys.containsKey("checks") ? exerciseRubric.settingShares() : exerciseRubric;
+        ExerciseRubric exerciseRubric = ExerciseRubric.of(points(keys, fallback), declared, checks);
+        return keys.containsKey("checks") ? exerciseRubric.withSharesSetByRubric() : exerciseRubric;
     }
 
-    private static boolean asksForExtended(Map<String, YamlValue> keys, boolean otherwise) {
-        return keys.containsKey("extended") ? keys.get("extended").booleanValue() : otherwise;
+    private static boolean asksForExtended(Map<String, YamlValue> keys, boolean fallback) {
+        return keys.containsKey("extended") ? keys.get("extended").booleanValue() : fallback;
     }
 
     private static Map<String, ExerciseRubric.Share> extendedShare(DeclaredChecks declared, boolean asked) {
         return asked && declared.hasExtended() ? Map.of(ExtendedCheck.ID, ExerciseRubric.Share.NONE) : Map.of();
     }
 
-    private static BigDecimal points(Map<String, YamlValue> keys, BigDecimal otherwise) {
-        return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MAX_POINTS) : otherwise;
+    private static BigDecimal points(Map<String, YamlValue> keys, BigDecimal fallback) {
+        return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MAX_POINTS) : fallback;
     }
 
-    /** Parses the entry of one check. {@code otherwise} supplies the values for keys that the entry does not have. */
-    private static ExerciseRubric.Share share(YamlValue value, ExerciseRubric.Share otherwise) {
+    /** Parses the entry of one check. {@code fallback} supplies the values for keys that the entry does not have. */
+    private static ExerciseRubric.Share share(YamlValue value, ExerciseRubric.Share fallback) {
         if (value.isScalar()) {
             return new ExerciseRubric.Share(
-                    value.number(BigDecimal.ZERO, MAX_POINTS), otherwise.safety(), otherwise.cap());
+                    value.number(BigDecimal.ZERO, MAX_POINTS), fallback.safety(), fallback.cap());
         }
         Map<String, YamlValue> keys = value.keys("shares", "safety", "cap");
         YamlValue safety = keys.get("safety");
-        boolean caps = safety == null ? otherwise.safety() : safety.booleanValue();
+        boolean caps = safety == null ? fallback.safety() : safety.booleanValue();
         YamlValue cap = keys.get("cap");
         if (cap != null && !caps) {
             throw cap.error("a cap is for a check about safety; write safety: true beside it");
         }
         YamlValue shares = keys.get("shares");
-        BigDecimal defaultShares = caps ? otherwise.shares() : BigDecimal.ONE;
+        BigDecimal defaultShares = caps ? fallback.shares() : BigDecimal.ONE;
         return new ExerciseRubric.Share(
                 shares == null ? defaultShares : shares.number(BigDecimal.ZERO, MAX_POINTS),
                 caps,
