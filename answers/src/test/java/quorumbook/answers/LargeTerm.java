@@ -178,7 +178,8 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
             }
             RunEvidence seen = examined.get(answer.id());
             AttemptResult result = results.judged(task, seen, false);
-            ledger.keep(task, new RunRecord(result, Optional.of(seen.report().history()), Map.of(), Optional.empty()));
+            ledger.storeRecord(
+                    task, new RunRecord(result, Optional.of(seen.report().history()), Map.of(), Optional.empty()));
             all.add(result);
         }
         return Optional.of(new GradeRun.Judged(all, StageTimes.empty(), Optional.empty()));

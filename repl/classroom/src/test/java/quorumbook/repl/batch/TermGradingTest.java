@@ -553,7 +553,7 @@ class TermGradingTest {
                 IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
                 IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
                 all.add(result.done());
-                resultStore.keep(task, RunRecord.withoutEvidence(result.done()));
+                resultStore.storeRecord(task, RunRecord.withoutEvidence(result.done()));
             }
             return Optional.of(new GradeRun.Judged(all, StageTimes.empty(), Optional.empty()));
         }

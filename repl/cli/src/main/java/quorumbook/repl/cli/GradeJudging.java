@@ -77,8 +77,8 @@ record GradeJudging(
                 RetryingGrader.timeoutFor(limits.totalTime()),
                 new GradeProgress(screen));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(grading), "quorumbook-stopping"));
-        List<AttemptResult> all =
-                grading.grade(tasks, parallelJobs.all(), WorkList.ClusterKinds.of(resultStore.content(), parallelJobs));
+        List<AttemptResult> all = grading.grade(
+                tasks, parallelJobs.count(), WorkList.ClusterKinds.of(resultStore.content(), parallelJobs));
         return grading.wasStopped()
                 ? Optional.empty()
                 : Optional.of(new Judged(all, grading.stageTimes(), grading.outageReason()));

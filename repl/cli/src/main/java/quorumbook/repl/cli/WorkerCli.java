@@ -89,7 +89,7 @@ final class WorkerCli implements Callable<Integer> {
             Jobs slots = Jobs.requested(jobs.orElseGet(Jobs::forThisMachine), Integer.MAX_VALUE);
             WorkerSetup setup = new WorkerSetup(
                     HostName.get() + "-" + ProcessHandle.current().pid(),
-                    slots.all(),
+                    slots.count(),
                     GraderVersion.of(Version.ofQuorumbook(), content),
                     content,
                     new Results(content, Engines.of(app, sandboxName, content), Clock.systemUTC()),

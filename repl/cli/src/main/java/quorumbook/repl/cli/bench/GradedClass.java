@@ -72,7 +72,7 @@ record GradedClass(Duration took, List<AttemptResult> results, StageTimes stageT
                     TIMEOUT,
                     Grading.ProgressListener.NONE);
             long begun = System.nanoTime();
-            List<AttemptResult> results = grading.grade(tasks, jobs.all(), WorkList.ClusterKinds.of(content, jobs));
+            List<AttemptResult> results = grading.grade(tasks, jobs.count(), WorkList.ClusterKinds.of(content, jobs));
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
             requireAllPassed(gradedRuns, tasks.size());
             return new GradedClass(took, results, grading.stageTimes());

@@ -75,7 +75,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     /** The mean wait in seconds. The exercise's own work is not included. */
     private double meanWait(Jobs jobs) throws Exception {
         Queue<StageTimes> countedTimes = new ConcurrentLinkedQueue<>();
-        List<GradingTask> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.all(), () -> ++seed);
+        List<GradingTask> tasks = GradedClass.tasks(content, lesson, SUBMISSIONS_PER_JOB * jobs.count(), () -> ++seed);
         GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, countedTimes));
         StageTimes sum = countedTimes.stream().reduce(StageTimes.empty(), StageTimes::plus);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / countedTimes.size();
@@ -103,7 +103,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
             if (servers == Runner.Servers.REUSED
                     && result instanceof RunResult.Judged run
                     && ++judgedCount > UNCOUNTED_SUBMISSIONS) {
-                countedTimes.add(run.runEvidence().spent());
+                countedTimes.add(run.runEvidence().stageTimes());
             }
             return result;
         }

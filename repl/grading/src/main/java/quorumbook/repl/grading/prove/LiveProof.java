@@ -115,7 +115,7 @@ public record LiveProof(AppContext app, CourseContent content, int jobs, int wal
                 TIMEOUT.plus(TIME_PER_WALK.multipliedBy(walks)),
                 Grading.ProgressListener.NONE);
         int judged = grading.grade(
-                        List.copyOf(tasks.keySet()), parallel.all(), WorkList.ClusterKinds.of(content, parallel))
+                        List.copyOf(tasks.keySet()), parallel.count(), WorkList.ClusterKinds.of(content, parallel))
                 .size();
         if (grading.outageReason().isPresent()) {
             throw new ClusterException(grading.outageReason().get());

@@ -5,22 +5,22 @@ package quorumbook.repl.grading.run;
  * interrupted, so a write always completes. Not thread-safe.
  */
 final class BackgroundWriter implements AutoCloseable {
-    private Thread last = new Thread();
+    private Thread lastWrite = new Thread();
 
     /** Waits for the previous write to finish, and starts the given write. */
     void submit(Runnable write) throws InterruptedException {
-        last.join();
-        last = new Thread(write, "quorumbook-keeper");
-        last.start();
+        lastWrite.join();
+        lastWrite = new Thread(write, "quorumbook-keeper");
+        lastWrite.start();
     }
 
     /** Waits for the last write to finish, even if the calling thread is interrupted. */
     @Override
     public void close() {
         boolean interrupted = false;
-        while (last.isAlive()) {
+        while (lastWrite.isAlive()) {
             try {
-                last.join();
+                lastWrite.join();
             } catch (InterruptedException e) {
                 interrupted = true;
             }

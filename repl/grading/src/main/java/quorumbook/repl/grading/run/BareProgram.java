@@ -34,8 +34,8 @@ public record BareProgram(CourseContent content, LessonId exercise, String text)
     }
 
     /** The program with the definitions that it uses from the lessons' examples. The program's lines keep their numbers. */
-    String withLessonHelpers(Map<String, String> given) {
-        List<String> helpers = new LessonHelpers(content, exercise, given).usedBy(text);
+    String withLessonHelpers(Map<String, String> givenValues) {
+        List<String> helpers = new LessonHelpers(content, exercise, givenValues).usedBy(text);
         SubmittedProgram parts = SubmittedProgram.of(text);
         return helpers.isEmpty()
                 ? text
@@ -76,7 +76,7 @@ public record BareProgram(CourseContent content, LessonId exercise, String text)
         String asRun = withLessonHelpers(
                 content.lab(exercise).orElseThrow().given(result.seed()).values());
         return LessonHelpers.unresolved(new ScriptClass(asRun)).stream()
-                .filter(name -> inErrors.contains(LessonHelpers.word(name)))
+                .filter(name -> inErrors.contains(LessonHelpers.withoutParentheses(name)))
                 .limit(MAX_NAMES_SHOWN)
                 .toList();
     }

@@ -51,15 +51,15 @@ public enum Disagreement {
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
-        return PromptVerdict.readFrom(submission).flatMap(claim -> {
-            if (claim.isSolved()) {
+        return PromptVerdict.readFrom(submission).flatMap(promptVerdict -> {
+            if (promptVerdict.isSolved()) {
                 return Optional.of(LOST_PASS).filter(any -> ordinary.contains(Outcome.FAIL));
             }
-            if (claim.passed().stream().anyMatch(id -> checks.get(id) == Outcome.FAIL)) {
+            if (promptVerdict.passed().stream().anyMatch(id -> checks.get(id) == Outcome.FAIL)) {
                 return Optional.of(WORSE);
             }
             boolean isBetter = ordinary.equals(List.of(Outcome.PASS))
-                    || claim.failed().stream().anyMatch(id -> checks.get(id) == Outcome.PASS);
+                    || promptVerdict.failed().stream().anyMatch(id -> checks.get(id) == Outcome.PASS);
             return Optional.of(BETTER).filter(any -> isBetter);
         });
     }

@@ -12,9 +12,9 @@ import quorumbook.repl.grading.store.RunRecord;
 /**
  * The run that counts for a submission: its stored record, and the details that are known only to the process that ran it.
  *
- * @param spent the time of each stage, including the time of a discarded run
+ * @param stageTimes the time of each stage, including the time of a discarded run
  */
-public record GradedRun(RunRecord record, RunResult outcome, StageTimes spent) {
+public record GradedRun(RunRecord record, RunResult outcome, StageTimes stageTimes) {
     public AttemptResult result() {
         return record.result();
     }
@@ -28,7 +28,7 @@ public record GradedRun(RunRecord record, RunResult outcome, StageTimes spent) {
      * Chooses between this retry and the first run. A retry with an unknown verdict does not replace a known verdict, unless the
      * infrastructure failed during the retry. In that case the next {@code grade} command tries again.
      */
-    GradedRun after(GradedRun first) {
+    GradedRun chooseResult(GradedRun first) {
         boolean knowsLess = result().verdict() == Outcome.UNKNOWN
                 && result().blame() != Blame.INFRASTRUCTURE
                 && first.result().verdict() != Outcome.UNKNOWN;
@@ -58,6 +58,6 @@ public record GradedRun(RunRecord record, RunResult outcome, StageTimes spent) {
     }
 
     private GradedRun insteadOf(GradedRun other) {
-        return new GradedRun(record.insteadOf(other.record), outcome, spent.plus(other.spent));
+        return new GradedRun(record.insteadOf(other.record), outcome, stageTimes.plus(other.stageTimes));
     }
 }

@@ -28,7 +28,7 @@ public final class Grading {
     private final Supplier<Runner> runners;
     private final Duration timeout;
     private final ProgressListener listener;
-    private final AtomicInteger working = new AtomicInteger();
+    private final AtomicInteger activeWorkers = new AtomicInteger();
     /** Released when every task is judged, or when grading is stopped. */
     private final CountDownLatch done = new CountDownLatch(1);
 
@@ -37,15 +37,15 @@ public final class Grading {
     private volatile boolean completed;
 
     // Guarded by this.
-    private final Map<GradingTask, AttemptResult> judged = new LinkedHashMap<>();
+    private final Map<GradingTask, AttemptResult> resultsByTask = new LinkedHashMap<>();
     private final Map<Integer, GradingTask> running = new LinkedHashMap<>();
     private Optional<IOException> writeFailure = Optional.empty();
     private Optional<Throwable> crash = Optional.empty();
     private StageTimes times = StageTimes.empty();
-    private int withoutServers;
+    private int runsWithoutServers;
     private Optional<String> outageReason = Optional.empty();
-    private int all;
-    private int earlier;
+    private int taskCount;
+    private int judgedEarlierCount;
     private long startNanos;
 
     /** Stores the results. Implementations must be thread-safe. */
@@ -90,18 +90,19 @@ public final class Grading {
         List<GradingTask> waiting = new ArrayList<>();
         synchronized (this) {
             startNanos = System.nanoTime();
-            all = tasks.size();
+            taskCount = tasks.size();
             for (GradingTask task : tasks) {
-                store.finished(task).ifPresentOrElse(result -> judged.put(task, result), () -> waiting.add(task));
+                store.finished(task)
+                        .ifPresentOrElse(result -> resultsByTask.put(task, result), () -> waiting.add(task));
             }
-            earlier = judged.size();
+            judgedEarlierCount = resultsByTask.size();
         }
         WorkList list = new WorkList(waiting, kinds);
         for (int job = 0; job < Math.min(jobs, waiting.size()); job++) {
             int worker = job;
             workers.add(new Thread(() -> work(worker, list), "quorumbook-job-" + (worker + 1)));
         }
-        working.set(workers.size());
+        activeWorkers.set(workers.size());
         workers.forEach(Thread::start);
         try {
             await();
@@ -119,12 +120,12 @@ public final class Grading {
             if (crash.isPresent()) {
                 throw new IllegalStateException("who judged broke down, with " + crash.get(), crash.get());
             }
-            return List.copyOf(judged.values());
+            return List.copyOf(resultsByTask.values());
         }
     }
 
     private void await() throws InterruptedException {
-        while (working.get() > 0 && !done.await(TICK_SECONDS, TimeUnit.SECONDS)) {
+        while (activeWorkers.get() > 0 && !done.await(TICK_SECONDS, TimeUnit.SECONDS)) {
             listener.onProgress(progress());
         }
     }
@@ -173,15 +174,15 @@ public final class Grading {
         } catch (RuntimeException | Error e) {
             abort(e);
         } finally {
-            if (working.decrementAndGet() == 0) {
+            if (activeWorkers.decrementAndGet() == 0) {
                 done.countDown();
             }
         }
     }
 
     private synchronized void countRunsWithoutServers(Optional<String> noServersReason) {
-        withoutServers = noServersReason.isPresent() ? withoutServers + 1 : 0;
-        if (withoutServers >= MAX_RUNS_WITHOUT_SERVERS) {
+        runsWithoutServers = noServersReason.isPresent() ? runsWithoutServers + 1 : 0;
+        if (runsWithoutServers >= MAX_RUNS_WITHOUT_SERVERS) {
             outageReason = noServersReason;
         }
     }
@@ -208,8 +209,8 @@ public final class Grading {
             AttemptResult result = storeOrReplace(task, graded);
             timer.endStage(Stage.RECEIPT);
             synchronized (this) {
-                judged.put(task, result);
-                times = times.plus(graded.spent()).plus(timer.stageTimes());
+                resultsByTask.put(task, result);
+                times = times.plus(graded.stageTimes()).plus(timer.stageTimes());
             }
             listener.judged(result);
             listener.onProgress(progress());
@@ -256,9 +257,9 @@ public final class Grading {
 
     private synchronized GradingProgress progress() {
         return new GradingProgress(
-                all,
-                earlier,
-                judged.size() - earlier,
+                taskCount,
+                judgedEarlierCount,
+                resultsByTask.size() - judgedEarlierCount,
                 running.values().stream()
                         .map(task -> task.learner() + " " + task.exercise().name())
                         .toList(),

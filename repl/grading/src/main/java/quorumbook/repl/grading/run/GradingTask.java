@@ -13,7 +13,7 @@ import quorumbook.repl.file.Sha256;
  */
 public record GradingTask(String learner, LessonId exercise, String text, String sha256, long seed, boolean extended) {
     /** Seeds have 48 bits, so that they lose no digit in JSON readers that parse numbers as floating-point values. */
-    private static final long SEEDS = 1L << 48;
+    private static final long SEED_BOUND = 1L << 48;
 
     public GradingTask(String learner, LessonId exercise, String text, String sha256, long seed) {
         this(learner, exercise, text, sha256, seed, false);
@@ -28,8 +28,8 @@ public record GradingTask(String learner, LessonId exercise, String text, String
     }
 
     /** Derives the seed of a learner's attempt from the run's seed. It does not depend on the machine, the other learners or the order. */
-    public static long seed(long run, String learner, String exercise) {
-        byte[] hash = Sha256.digest(run + "\n" + learner + "\n" + exercise);
-        return Math.floorMod(ByteBuffer.wrap(hash).getLong(), SEEDS);
+    public static long seed(long runSeed, String learner, String exercise) {
+        byte[] hash = Sha256.digest(runSeed + "\n" + learner + "\n" + exercise);
+        return Math.floorMod(ByteBuffer.wrap(hash).getLong(), SEED_BOUND);
     }
 }

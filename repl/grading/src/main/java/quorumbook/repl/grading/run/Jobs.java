@@ -8,10 +8,10 @@ import quorumbook.labs.reset.Reset;
 /**
  * How many submissions of a class are graded in parallel. A job grades one submission at a time, on its own cluster.
  *
- * @param all the maximum number of jobs, for any exercise
+ * @param count the maximum number of jobs, for any exercise
  * @param haveSpares whether each job starts a spare cluster in advance, for its next submission
  */
-public record Jobs(int all, boolean haveSpares) {
+public record Jobs(int count, boolean haveSpares) {
     /** The memory of one job: the largest cluster, the learner's programs, and the job's share of the grader's own memory. */
     private static final long MEMORY_PER_JOB = 1200L << 20;
 
@@ -38,8 +38,8 @@ public record Jobs(int all, boolean haveSpares) {
     }
 
     /** Whether a cluster of this kind cannot be reset after a submission, and the next submission needs running servers. */
-    public static boolean needsNewServersEachTime(ClusterSpec shape) {
-        return Reset.blocker(shape).isPresent() && shape.initially() == Initially.RUNNING;
+    public static boolean needsNewServersEachTime(ClusterSpec cluster) {
+        return Reset.blocker(cluster).isPresent() && cluster.initially() == Initially.RUNNING;
     }
 
     /** The number of jobs for this machine: one for each processor, limited by the memory. */

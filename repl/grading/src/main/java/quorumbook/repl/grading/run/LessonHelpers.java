@@ -19,11 +19,12 @@ import quorumbook.repl.input.ScriptClass;
  * Finds the definitions from the lessons' examples that a program uses. At the prompt, the learner had defined them by running the
  * examples.
  */
-record LessonHelpers(CourseContent content, LessonId exercise, Map<String, String> given) {
+record LessonHelpers(CourseContent content, LessonId exercise, Map<String, String> givenValues) {
     /** Limits the work, because each name is searched for in all lessons. */
     private static final int MAX_NAMES = 100;
 
-    private static final Set<String> NO_HELPERS = Set.of("this", "super", "java", "javax", "org", "com", "quorumbook");
+    private static final Set<String> IGNORED_NAMES =
+            Set.of("this", "super", "java", "javax", "org", "com", "quorumbook");
 
     /** The definitions that the program needs, with dependencies first. A method that the learner must write is never included. */
     List<String> usedBy(String program) {
@@ -33,8 +34,8 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
         return helpers;
     }
 
-    private void collect(ScriptClass user, ScriptClass program, Set<String> seen, List<String> helpers) {
-        for (String name : unresolved(user)) {
+    private void collect(ScriptClass caller, ScriptClass program, Set<String> seen, List<String> helpers) {
+        for (String name : unresolved(caller)) {
             if (seen.size() < MAX_NAMES && !program.declares(name) && seen.add(name) && !isAskedFor(name)) {
                 definition(name).ifPresent(helper -> {
                     collect(new ScriptClass(helper), program, seen, helpers);
@@ -50,12 +51,13 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
                 .flatMap(List::stream)
                 .toList();
         return script.undeclaredNames().stream()
-                .filter(name -> !NO_HELPERS.contains(word(name)) && !Predefined.NAMES.contains(word(name)))
-                .filter(name -> imports.stream().noneMatch(each -> isImported(word(name), each)))
+                .filter(name -> !IGNORED_NAMES.contains(withoutParentheses(name))
+                        && !Predefined.NAMES.contains(withoutParentheses(name)))
+                .filter(name -> imports.stream().noneMatch(each -> isImported(withoutParentheses(name), each)))
                 .toList();
     }
 
-    static String word(String name) {
+    static String withoutParentheses(String name) {
         return name.replace("()", "");
     }
 
@@ -70,7 +72,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
         List<String> required = RequiredMethods.of(content.lab(exercise).orElseThrow());
         return required.isEmpty()
                 ? new ScriptClass(content.starter(content.firstStage(exercise)).orElse("")).declares(name)
-                : required.contains(word(name));
+                : required.contains(withoutParentheses(name));
     }
 
     /** Finds the definition of a name, searching the exercise's own lesson first. Within a lesson, the last definition counts. */
@@ -78,7 +80,7 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
         return Stream.concat(Stream.of(exercise), content.syllabus().lessons().stream())
                 .distinct()
                 .flatMap(lesson -> examples(lesson)
-                        .filter(example -> example.contains(word(name)) || example.startsWith("import "))
+                        .filter(example -> example.contains(withoutParentheses(name)) || example.startsWith("import "))
                         .flatMap(example -> InputReader.FOR_VALID_JAVA.split(example).stream())
                         .map(ParsedInput::of)
                         // Ignore the variables of other lessons, because they refer to other servers.
@@ -92,17 +94,17 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
     private static Optional<String> defining(String name, ParsedInput input) {
         if (input.isImport()) {
             // Import only this name. A wildcard import could make other names ambiguous, as java.sql does with Date.
-            return isImported(word(name), input.text())
+            return isImported(withoutParentheses(name), input.text())
                     ? Optional.of(input.text().replace("*", name))
                     : Optional.empty();
         }
-        boolean defines = input.names().contains(word(name)) && input.isMethod() == name.endsWith("()");
+        boolean defines = input.names().contains(withoutParentheses(name)) && input.isMethod() == name.endsWith("()");
         return defines ? Optional.of(input.text()) : Optional.empty();
     }
 
     private Stream<String> examples(LessonId lesson) {
         return content.javaExamples(lesson).stream()
-                .map(run -> (lesson.equals(exercise) ? run.filledWith(given) : run).source())
+                .map(run -> (lesson.equals(exercise) ? run.filledWith(givenValues) : run).source())
                 .filter(source -> !source.contains("${"));
     }
 }

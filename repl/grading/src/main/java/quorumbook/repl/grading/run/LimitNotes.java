@@ -44,11 +44,11 @@ public final class LimitNotes {
     public static String translatable(String stored, String submission, Limits limits) {
         Stream<String> notes = JavaLevelNotes.isJavaLevelNote(stored)
                 ? JavaLevelNotes.allPossibleNotes(submission)
-                : possible(submission, limits);
+                : possibleNotes(submission, limits);
         return notes.filter(stored::equals).findFirst().orElse(stored);
     }
 
-    private static Stream<String> possible(String submission, Limits limits) {
+    private static Stream<String> possibleNotes(String submission, Limits limits) {
         long seconds = TimeLimit.of(submission).toSeconds();
         return Stream.of(
                         Stream.of(Texts.of(NESTED_TOO_DEEP), output(limits), totalTime(limits)),

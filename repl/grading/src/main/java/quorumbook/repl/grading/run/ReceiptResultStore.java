@@ -104,13 +104,13 @@ public record ReceiptResultStore(
 
     @Override
     public void store(GradingTask gradingTask, GradedRun graded) throws IOException {
-        keep(gradingTask, graded.record());
+        storeRecord(gradingTask, graded.record());
     }
 
     /** Stores a run that was graded in another process. */
-    public void keep(GradingTask gradingTask, RunRecord run) throws IOException {
-        String shape =
+    public void storeRecord(GradingTask gradingTask, RunRecord run) throws IOException {
+        String clusterDescription =
                 content.lab(gradingTask.exercise()).orElseThrow().cluster().describe();
-        store.save(run, new RunInput(shape, Optional.of(gradingTask.text()), Optional.of(timeLimit)));
+        store.save(run, new RunInput(clusterDescription, Optional.of(gradingTask.text()), Optional.of(timeLimit)));
     }
 }

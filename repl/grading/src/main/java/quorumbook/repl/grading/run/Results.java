@@ -67,7 +67,7 @@ public final class Results {
                 evidence.map(each -> each.report().history()),
                 evidence.map(RunEvidence::serverLogs).orElse(Map.of()),
                 Optional.empty());
-        return new GradedRun(record, run, evidence.map(RunEvidence::spent).orElseGet(StageTimes::empty));
+        return new GradedRun(record, run, evidence.map(RunEvidence::stageTimes).orElseGet(StageTimes::empty));
     }
 
     /** The result of a run that produced a report. */

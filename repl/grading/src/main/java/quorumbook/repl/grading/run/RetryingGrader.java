@@ -70,7 +70,7 @@ public final class RetryingGrader implements AutoCloseable {
         lock.lockInterruptibly();
         try {
             GradedRun first = tryOn(Runner.Servers.REUSED, task);
-            return first.needsRetry() ? tryOn(Runner.Servers.NEW, task).after(first) : first;
+            return first.needsRetry() ? tryOn(Runner.Servers.NEW, task).chooseResult(first) : first;
         } finally {
             lock.unlock();
         }

@@ -19,7 +19,7 @@ import quorumbook.repl.engine.program.TrialLine;
  * @param limits a sentence for each limit that the submission has reached; each begins with {@code limit:}
  * @param trialLines the lines of the learner's program that no worker has run
  * @param took the time from a ready cluster to the verdict
- * @param spent the time of each stage, including the stages before and after {@code took}
+ * @param stageTimes the time of each stage, including the stages before and after {@code took}
  * @param serverLogs the end of each server's log since the attempt began, by server name; empty after a pass
  */
 public record RunEvidence(
@@ -29,7 +29,7 @@ public record RunEvidence(
         List<String> limits,
         List<TrialLine> trialLines,
         Duration took,
-        StageTimes spent,
+        StageTimes stageTimes,
         Map<String, String> serverLogs) {
     public RunEvidence {
         limits = List.copyOf(limits);
@@ -51,7 +51,7 @@ public record RunEvidence(
                         .isEmpty();
     }
 
-    RunEvidence with(StageTimes all) {
-        return new RunEvidence(report, transcript, failed, limits, trialLines, took, all, serverLogs);
+    RunEvidence with(StageTimes newStageTimes) {
+        return new RunEvidence(report, transcript, failed, limits, trialLines, took, newStageTimes, serverLogs);
     }
 }

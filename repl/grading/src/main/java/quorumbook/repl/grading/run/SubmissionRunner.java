@@ -50,7 +50,7 @@ public final class SubmissionRunner implements Runner {
     private static final Logger LOG = LoggerFactory.getLogger(SubmissionRunner.class);
 
     /** How long to wait for a submission to stop after its time limit. The compiler ignores interrupts. */
-    private static final Duration GRACE = Duration.ofSeconds(20);
+    private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(20);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
     private static final int LOG_LINES = 200;
@@ -139,7 +139,7 @@ public final class SubmissionRunner implements Runner {
         SessionHost host =
                 new SessionHost(() -> clusters, interpreters.apply(resources, screen), screen, content.answerWords());
         Optional<Attempt> attempt = Optional.empty();
-        Checked checked;
+        CheckedRun checked;
         try {
             AttemptSession session =
                     new AttemptSession(host, Optional.of(lab), gradingTask.seed(), SessionListener.NONE);
@@ -163,7 +163,7 @@ public final class SubmissionRunner implements Runner {
     }
 
     /** @param inconclusiveReason the reason why the report must not count; empty if it counts */
-    private record Checked(RunEvidence evidence, Optional<String> inconclusiveReason) {
+    private record CheckedRun(RunEvidence evidence, Optional<String> inconclusiveReason) {
         RunResult result(StageTimes times) {
             return inconclusiveReason.isPresent()
                     ? new RunResult.Inconclusive(inconclusiveReason.get(), evidence.with(times))
@@ -193,7 +193,7 @@ public final class SubmissionRunner implements Runner {
         return new RunResult.NoServers(String.valueOf(reason.getMessage()));
     }
 
-    private Checked runAndCheck(
+    private CheckedRun runAndCheck(
             AttemptSession session, TimedInputs inputs, GradingTask gradingTask, BoundedScreen screen, StageTimer timer)
             throws InterruptedException {
         String submission = gradingTask.text();
@@ -204,7 +204,7 @@ public final class SubmissionRunner implements Runner {
                 .map(bare -> bare.withLessonHelpers(session.given().values()))
                 .orElse(submission);
         List<TrialLine> trialLines = new CopyOnWriteArrayList<>();
-        boolean returned = runInputs(session, inputs, withHelpers, trialLines);
+        boolean inputsFinished = runInputs(session, inputs, withHelpers, trialLines);
         timer.endStage(Stage.SUBMISSION);
         timer.move(session.interpreters().javaStartupWaitTime(), Stage.SUBMISSION, Stage.JVM);
         if (session.interpreters().isJavaOpen()) {
@@ -213,7 +213,7 @@ public final class SubmissionRunner implements Runner {
         attempt.runner().setSearchListener(searchListener);
         attempt.runner().requestExtendedCheck(gradingTask.extended());
         // If an input is still running, bypass the session, which would wait for the hanging interpreter.
-        Report report = returned ? session.check() : attempt.check();
+        Report report = inputsFinished ? session.check() : attempt.check();
         timer.endStage(Stage.CHECKS);
         // An infrastructure failure that has made only the extended check unknown does not invalidate the ordinary
         // pass.
@@ -231,13 +231,21 @@ public final class SubmissionRunner implements Runner {
         if (report.outcome() != Outcome.PASS) {
             session.interpreters().explainFailure(submission, session.lab());
         }
-        List<String> reached = Stream.concat(inputs.limitsReached().stream(), session.interpreters().limits().stream())
+        List<String> limitsReached = Stream.concat(
+                        inputs.limitsReached().stream(), session.interpreters().limits().stream())
                 .distinct()
                 .toList();
         Map<String, String> logs = logs(report, attempt, inconclusiveReason.isPresent());
-        return new Checked(
+        return new CheckedRun(
                 new RunEvidence(
-                        report, screen.text(), inputs.failed(), reached, trialLines, took, StageTimes.empty(), logs),
+                        report,
+                        screen.text(),
+                        inputs.failedInputs(),
+                        limitsReached,
+                        trialLines,
+                        took,
+                        StageTimes.empty(),
+                        logs),
                 inconclusiveReason);
     }
 
@@ -253,7 +261,7 @@ public final class SubmissionRunner implements Runner {
             inputs.run(submission);
         });
         try {
-            task.await(limits.totalTime().plus(GRACE));
+            task.await(limits.totalTime().plus(STOP_GRACE_PERIOD));
             return true;
         } catch (TimeoutException e) {
             task.thread().interrupt();

@@ -34,8 +34,8 @@ final class TimedInputs {
 
     // Guarded by this.
     private final List<String> limitsReached = new ArrayList<>();
-    private final SortedMap<Integer, String> failed = new TreeMap<>();
-    private int current;
+    private final SortedMap<Integer, String> failedInputs = new TreeMap<>();
+    private int currentInputNumber;
     private boolean ended;
     private Optional<Patience> measurement = Optional.empty();
     private Optional<String> inconclusiveReason = Optional.empty();
@@ -52,7 +52,7 @@ final class TimedInputs {
 
     /** Returns when all inputs have run, or a limit has stopped the submission. */
     void run(String submission) {
-        Duration each = TimeLimit.of(submission);
+        Duration inputTimeout = TimeLimit.of(submission);
         ScheduledFuture<?> timeout =
                 schedule(limits.totalTime(), () -> endAtTotalTimeout(LimitNotes.totalTime(limits)));
         try {
@@ -61,7 +61,7 @@ final class TimedInputs {
                 if (!begin(++number)) {
                     return;
                 }
-                InputResult turn = runInput(number, input, each);
+                InputResult turn = runInput(number, input, inputTimeout);
                 if (turn == InputResult.LEAVE) {
                     return;
                 }
@@ -77,11 +77,11 @@ final class TimedInputs {
 
     private InputResult runInput(int number, RecordedInput typed, Duration limit) {
         String input = typed.text();
-        Optional<Duration> asTyped = typed.facts(Fact.Stopped.class)
+        Optional<Duration> interruptedAfter = typed.facts(Fact.Stopped.class)
                 .map(stop -> Collections.min(List.of(stop.runTime(), limit)))
                 .findFirst();
-        ScheduledFuture<?> timeout = asTyped.isPresent()
-                ? schedule(asTyped.get(), () -> stopAsTyped(number, asTyped.get(), 1))
+        ScheduledFuture<?> timeout = interruptedAfter.isPresent()
+                ? schedule(interruptedAfter.get(), () -> interruptAsAtPrompt(number, interruptedAfter.get(), 1))
                 : schedule(limit, () -> stop(number, input, limit, 1));
         Patience measurement = startMeasuring();
         ScheduledFuture<?> cpuPolling = scheduler.scheduleWithFixedDelay(
@@ -100,12 +100,12 @@ final class TimedInputs {
     }
 
     private synchronized boolean begin(int number) {
-        current = number;
+        currentInputNumber = number;
         return !ended;
     }
 
     private synchronized void done() {
-        current = 0;
+        currentInputNumber = 0;
     }
 
     private synchronized Patience startMeasuring() {
@@ -118,27 +118,28 @@ final class TimedInputs {
      * Interrupts an input after the same time as the learner did at the prompt. An input that was starved of CPU gets more time, because it
      * may not have got as far as it did at the prompt.
      */
-    private synchronized void stopAsTyped(int number, Duration after, int times) {
-        if (current == number && !ended) {
+    private synchronized void interruptAsAtPrompt(int number, Duration after, int timeoutFactor) {
+        if (currentInputNumber == number && !ended) {
             Optional<String> starved = starvationReason(after);
-            if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
+            if (timeoutFactor < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
                 extensionReason = extensionReason.or(() -> starved);
-                ScheduledFuture<?> unused = schedule(after, () -> stopAsTyped(number, after, times + 1));
+                ScheduledFuture<?> unused =
+                        schedule(after, () -> interruptAsAtPrompt(number, after, timeoutFactor + 1));
                 return;
             }
             runner.interrupt();
         }
     }
 
-    private synchronized void stop(int number, String input, Duration limit, int times) {
-        if (current == number && !ended) {
+    private synchronized void stop(int number, String input, Duration limit, int timeoutFactor) {
+        if (currentInputNumber == number && !ended) {
             Optional<String> starved = starvationReason(limit);
-            if (times < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
+            if (timeoutFactor < MAX_TIMEOUT_FACTOR && starved.isPresent()) {
                 extensionReason = extensionReason.or(() -> starved);
-                ScheduledFuture<?> unused = schedule(limit, () -> stop(number, input, limit, times + 1));
+                ScheduledFuture<?> unused = schedule(limit, () -> stop(number, input, limit, timeoutFactor + 1));
                 return;
             }
-            limitsReached.add(LimitNotes.inputTime(limit.toSeconds() * times, input));
+            limitsReached.add(LimitNotes.inputTime(limit.toSeconds() * timeoutFactor, input));
             inconclusiveReason = inconclusiveReason.or(() -> starved);
             runner.interrupt();
         }
@@ -172,12 +173,12 @@ final class TimedInputs {
     }
 
     private synchronized void recordFailure(int number, String input) {
-        failed.put(number, input);
+        failedInputs.put(number, input);
     }
 
     /** The inputs that failed in this run but not at the learner's prompt, by their number, counted from 1. */
-    synchronized SortedMap<Integer, String> failed() {
-        return new TreeMap<>(failed);
+    synchronized SortedMap<Integer, String> failedInputs() {
+        return new TreeMap<>(failedInputs);
     }
 
     /** The limits that stopped an input or the whole submission. */

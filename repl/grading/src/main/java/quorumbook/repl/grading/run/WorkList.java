@@ -37,7 +37,7 @@ public final class WorkList {
                 // use the same ports.
                 return new ClusterKind(cluster.toString(), 1);
             }
-            return new ClusterKind(cluster.toString(), jobs.all());
+            return new ClusterKind(cluster.toString(), jobs.count());
         }
     }
 
@@ -62,8 +62,8 @@ public final class WorkList {
 
     /** The next task for the worker; empty if no task is waiting, or each waiting kind already has its maximum of workers. */
     synchronized Optional<GradingTask> next(int worker) {
-        Optional<ClusterKind> own = Optional.ofNullable(kindByWorker.remove(worker));
-        Optional<ClusterKind> kind = own.filter(waiting::containsKey).or(this::chooseKind);
+        Optional<ClusterKind> currentKind = Optional.ofNullable(kindByWorker.remove(worker));
+        Optional<ClusterKind> kind = currentKind.filter(waiting::containsKey).or(this::chooseKind);
         if (kind.isEmpty()) {
             return Optional.empty();
         }

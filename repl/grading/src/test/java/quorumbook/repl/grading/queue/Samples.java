@@ -57,7 +57,7 @@ public final class Samples {
 
     public static JobResult result(GradingTask task, String worker) throws InterruptedException {
         GradedRun graded = judge(task);
-        return new JobResult(job(task).id(), worker, graded.record(), graded.spent());
+        return new JobResult(job(task).id(), worker, graded.record(), graded.stageTimes());
     }
 
     /** Four megabytes that do not compress much, the same each time. */

@@ -155,7 +155,7 @@ class TimedInputsTest {
 
         inputs.run("one\nwrong\nthree\nwrong");
 
-        assertThat(inputs.failed()).containsExactly(Map.entry(2, "wrong"), Map.entry(4, "wrong"));
+        assertThat(inputs.failedInputs()).containsExactly(Map.entry(2, "wrong"), Map.entry(4, "wrong"));
     }
 
     /** Nobody computes at first, and everybody later. */

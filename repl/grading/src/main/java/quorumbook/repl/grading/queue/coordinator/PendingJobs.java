@@ -111,7 +111,7 @@ public final class PendingJobs {
     }
 
     private AttemptResult store(Job job, RunRecord record) throws IOException {
-        resultStore.keep(job.task(), record);
+        resultStore.storeRecord(job.task(), record);
         pending.remove(job.id());
         finished.add(record.result());
         return record.result();

@@ -131,7 +131,8 @@ final class Slot {
     }
 
     private List<ProducerRecord<String, byte[]>> records(Job job, GradedRun graded) {
-        return new JobResult(job.id(), run.setup().name(), graded.record(), graded.spent()).toRecords(run.topics());
+        return new JobResult(job.id(), run.setup().name(), graded.record(), graded.stageTimes())
+                .toRecords(run.topics());
     }
 
     /** Waits for the future and renews the job's lock meanwhile. Cancels the future if a renewal fails or the worker leaves the run. */
