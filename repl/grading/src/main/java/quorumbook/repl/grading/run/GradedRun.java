@@ -58,6 +58,6 @@ public record GradedRun(RunRecord record, RunResult outcome, StageTimes stageTim
     }
 
     private GradedRun insteadOf(GradedRun other) {
-        return new GradedRun(record.insteadOf(other.record), outcome, stageTimes.plus(other.stageTimes));
+        return new GradedRun(record.withDiscarded(other.record), outcome, stageTimes.plus(other.stageTimes));
     }
 }

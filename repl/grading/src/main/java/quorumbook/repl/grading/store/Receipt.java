@@ -87,10 +87,10 @@ public record Receipt(
         unverified.removeIf(Receipt::isDesktopMetadata);
         unverified.forEach(added -> changed.add(added + " was added"));
         if (!changed.isEmpty()) {
-            throw changed(folder, String.join(", ", changed));
+            throw changedReceiptError(folder, String.join(", ", changed));
         }
         if (!manifest.files().containsKey(Manifest.RESULT)) {
-            throw changed(folder, Manifest.FILE + " names no " + Manifest.RESULT);
+            throw changedReceiptError(folder, Manifest.FILE + " names no " + Manifest.RESULT);
         }
         AttemptResult result = ResultJson.read(StoredFile.text(folder.resolve(Manifest.RESULT)));
         Optional<String> submission = Optional.empty();
@@ -98,7 +98,7 @@ public record Receipt(
             submission = Optional.of(StoredFile.text(folder.resolve(Manifest.SUBMISSION)));
         }
         if (!manifest.matches(result) || !matches(result, submission)) {
-            throw changed(folder, Manifest.FILE + " was changed");
+            throw changedReceiptError(folder, Manifest.FILE + " was changed");
         }
         return new Receipt(
                 folder,
@@ -120,7 +120,7 @@ public record Receipt(
         return submission.isEmpty() || result.submitted().equals(Sha256.of(submission.get()));
     }
 
-    private static StoreException changed(Path folder, String what) {
+    private static StoreException changedReceiptError(Path folder, String what) {
         return new StoreException(
                 "The receipt in " + folder + " is not as it was kept: " + what + ". Nothing is concluded from it.");
     }
@@ -185,7 +185,9 @@ public record Receipt(
     }
 
     private static String tail(String log) {
-        int left = log.length() - MAX_LOG_LENGTH;
-        return left <= 0 ? log : "[" + left + " characters before this are not kept]\n" + log.substring(left);
+        int omittedLength = log.length() - MAX_LOG_LENGTH;
+        return omittedLength <= 0
+                ? log
+                : "[" + omittedLength + " characters before this are not kept]\n" + log.substring(omittedLength);
     }
 }

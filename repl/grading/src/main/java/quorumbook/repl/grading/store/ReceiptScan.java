@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Finds and verifies the receipts of earlier runs when a store is opened, and updates the index to match them. */
 final class ReceiptScan {
-    private final Path out;
+    private final Path outputFolder;
     private final Index index;
     /** The attempts with intact receipts, in the order of the index. */
     private final List<StoredAttempt> intact = new ArrayList<>();
@@ -25,14 +25,14 @@ final class ReceiptScan {
 
     private final UnjudgedFiles unjudged;
 
-    private ReceiptScan(Path out, Index index) {
-        this.unjudged = new UnjudgedFiles(Store.receipts(out));
-        this.out = out;
+    private ReceiptScan(Path outputFolder, Index index) {
+        this.unjudged = new UnjudgedFiles(Store.receipts(outputFolder));
+        this.outputFolder = outputFolder;
         this.index = index;
     }
 
-    static ReceiptScan of(Path out, Index index, Progress progress) throws IOException {
-        ReceiptScan scan = new ReceiptScan(out, index);
+    static ReceiptScan of(Path outputFolder, Index index, Progress progress) throws IOException {
+        ReceiptScan scan = new ReceiptScan(outputFolder, index);
         scan.scan(progress);
         return scan;
     }
@@ -59,19 +59,19 @@ final class ReceiptScan {
         List<Index.Line> lines = index.lines();
         AtomicInteger done = new AtomicInteger();
         // The checksums of a semester's receipts take seconds, so all processors compute them.
-        List<Checked> checked = lines.parallelStream()
+        List<VerifiedLine> checked = lines.parallelStream()
                 .map(line -> {
                     progress.reached(done.getAndIncrement(), lines.size());
                     return recheck(line);
                 })
                 .toList();
-        for (Checked each : checked) {
+        for (VerifiedLine each : checked) {
             each.intact().ifPresentOrElse(intact::add, () -> {
                 remarks.add(each.problem());
                 damaged.add(each.line());
             });
         }
-        for (String learner : new TreeSet<>(Store.learners(out))) {
+        for (String learner : new TreeSet<>(Store.learners(outputFolder))) {
             unjudged.read(learner, remarks::add);
         }
         Set<String> indexed = index.lines().stream().map(Index.Line::receipt).collect(Collectors.toSet());
@@ -87,43 +87,44 @@ final class ReceiptScan {
             intact.add(attempt);
         }
         if (!unindexed.isEmpty()) {
-            remarks.add(unindexed.size() + " whole receipts in " + out + " were not in its index; they are now.");
+            remarks.add(
+                    unindexed.size() + " whole receipts in " + outputFolder + " were not in its index; they are now.");
         }
     }
 
     /** Drops deleted receipt folders from the index, and reports them once. Their verdicts then disappear from the reports. */
     private void dropDeletedReceipts() throws IOException {
         List<Index.Line> gone = index.lines().stream()
-                .filter(line -> Files.notExists(out.resolve(line.receipt())))
+                .filter(line -> Files.notExists(outputFolder.resolve(line.receipt())))
                 .toList();
         if (!gone.isEmpty()) {
             index.drop(gone);
             Set<String> descriptions = new TreeSet<>();
             gone.forEach(line -> descriptions.add(line.exercise() + " of " + line.learner()));
-            remarks.add("No longer in " + Store.receipts(out) + ", and not counted: " + String.join(", ", descriptions)
-                    + ".");
+            remarks.add("No longer in " + Store.receipts(outputFolder) + ", and not counted: "
+                    + String.join(", ", descriptions) + ".");
         }
     }
 
-    private record Checked(Index.Line line, Optional<StoredAttempt> intact, String problem) {}
+    private record VerifiedLine(Index.Line line, Optional<StoredAttempt> intact, String problem) {}
 
-    private Checked recheck(Index.Line line) {
+    private VerifiedLine recheck(Index.Line line) {
         try {
-            Receipt receipt = Receipt.read(out.resolve(line.receipt()));
+            Receipt receipt = Receipt.read(outputFolder.resolve(line.receipt()));
             if (!Index.Line.of(receipt).equals(line)) {
                 throw new StoreException("The receipt in " + receipt.folder()
                         + " is not the one that the index speaks of; it does not count.");
             }
-            return new Checked(line, Optional.of(new StoredAttempt(line, receipt)), "");
+            return new VerifiedLine(line, Optional.of(new StoredAttempt(line, receipt)), "");
         } catch (IOException e) {
-            return new Checked(line, Optional.empty(), String.valueOf(e.getMessage()));
+            return new VerifiedLine(line, Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 
     /** Reads a receipt that is missing from the index, because a run crashed before it updated the index, or the index was lost. */
     private Optional<StoredAttempt> readUnindexed(String path) throws IOException {
         try {
-            Receipt receipt = Receipt.read(out.resolve(path));
+            Receipt receipt = Receipt.read(outputFolder.resolve(path));
             Index.Line line = Index.Line.of(receipt);
             if (!line.receipt().equals(path)) {
                 throw new StoreException(
@@ -138,10 +139,11 @@ final class ReceiptScan {
 
     private List<String> receiptPaths() throws IOException {
         int depth = 4; // The folder levels are learner, track, exercise name and attempt.
-        try (Stream<Path> all = Files.walk(Store.receipts(out), depth)) {
-            return all.filter(each -> Store.receipts(out).relativize(each).getNameCount() == depth)
+        try (Stream<Path> all = Files.walk(Store.receipts(outputFolder), depth)) {
+            return all.filter(each ->
+                            Store.receipts(outputFolder).relativize(each).getNameCount() == depth)
                     .filter(Files::isDirectory)
-                    .map(each -> out.relativize(each).toString().replace('\\', '/'))
+                    .map(each -> outputFolder.relativize(each).toString().replace('\\', '/'))
                     .sorted()
                     .toList();
         }

@@ -26,11 +26,11 @@ public record RunRecord(
         return new RunRecord(result, Optional.empty(), Map.of(), Optional.empty());
     }
 
-    public RunRecord insteadOf(RunRecord other) {
+    public RunRecord withDiscarded(RunRecord other) {
         return new RunRecord(result, history, serverLogs, Optional.of(other));
     }
 
-    public RunRecord at(Instant time) {
+    public RunRecord withGradedAt(Instant time) {
         return new RunRecord(result.withGradedAt(time), history, serverLogs, discarded);
     }
 }

@@ -29,7 +29,7 @@ import quorumbook.repl.grading.result.ResultJson;
  * synced to the disk, or absent. Thread-safe.
  */
 public final class Store implements AutoCloseable {
-    private final Path out;
+    private final Path outputFolder;
     private final LockFile lock;
     private final Index index;
     private final List<String> remarks;
@@ -42,8 +42,8 @@ public final class Store implements AutoCloseable {
 
     private final UnjudgedFiles unjudged;
 
-    private Store(Path out, LockFile lock, Index index, ReceiptScan scan) {
-        this.out = out;
+    private Store(Path outputFolder, LockFile lock, Index index, ReceiptScan scan) {
+        this.outputFolder = outputFolder;
         this.lock = lock;
         this.index = index;
         this.remarks = List.copyOf(scan.remarks());
@@ -52,8 +52,8 @@ public final class Store implements AutoCloseable {
         scan.intact().forEach(this::putLast);
     }
 
-    public static Store open(Path out) throws StoreException {
-        return open(out, Progress.NONE);
+    public static Store open(Path outputFolder) throws StoreException {
+        return open(outputFolder, Progress.NONE);
     }
 
     /**
@@ -61,19 +61,19 @@ public final class Store implements AutoCloseable {
      *
      * @throws StoreException if another run has locked the folder, or it cannot be written
      */
-    public static Store open(Path out, Progress progress) throws StoreException {
+    public static Store open(Path outputFolder, Progress progress) throws StoreException {
         try {
-            Files.createDirectories(receipts(out));
-            LockFile lock = LockFile.tryAcquire(out, ".lock")
+            Files.createDirectories(receipts(outputFolder));
+            LockFile lock = LockFile.tryAcquire(outputFolder, ".lock")
                     .orElseThrow(
                             () -> new StoreException(
-                                    "Another run is writing to " + out
+                                    "Another run is writing to " + outputFolder
                                             + ". If it has --web, stop it with Ctrl-C; your marks are saved. Otherwise wait until it has ended, or name another folder with --out."));
             try {
-                Folders.delete(unfinished(out));
-                Files.createDirectory(unfinished(out));
-                Index index = Index.open(out.resolve("index.jsonl"));
-                return new Store(out, lock, index, ReceiptScan.of(out, index, progress));
+                Folders.delete(unfinished(outputFolder));
+                Files.createDirectory(unfinished(outputFolder));
+                Index index = Index.open(outputFolder.resolve("index.jsonl"));
+                return new Store(outputFolder, lock, index, ReceiptScan.of(outputFolder, index, progress));
             } catch (IOException | RuntimeException e) {
                 lock.close();
                 throw e;
@@ -82,31 +82,31 @@ public final class Store implements AutoCloseable {
             throw e;
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
-                    "Cannot write to " + out + " (" + Disk.describe(e)
+                    "Cannot write to " + outputFolder + " (" + Disk.describe(e)
                             + "). Make it writable, or name another folder with " + "--out.",
                     e);
         }
     }
 
     /** The keys of the learners who have results in that folder. */
-    public static Set<String> learners(Path out) throws IOException {
-        if (!Files.isDirectory(receipts(out))) {
+    public static Set<String> learners(Path outputFolder) throws IOException {
+        if (!Files.isDirectory(receipts(outputFolder))) {
             return Set.of();
         }
-        try (Stream<Path> folders = Files.list(receipts(out))) {
+        try (Stream<Path> folders = Files.list(receipts(outputFolder))) {
             return folders.filter(Files::isDirectory)
                     .flatMap(folder -> FileName.decode(String.valueOf(folder.getFileName())).stream())
                     .collect(Collectors.toSet());
         }
     }
 
-    static Path receipts(Path out) {
-        return out.resolve("receipts");
+    static Path receipts(Path outputFolder) {
+        return outputFolder.resolve("receipts");
     }
 
     /** The folder for receipts that are still being written. It is on the same disk, so that they can be moved atomically. */
-    private static Path unfinished(Path out) {
-        return out.resolve(".unfinished");
+    private static Path unfinished(Path outputFolder) {
+        return outputFolder.resolve(".unfinished");
     }
 
     /** A sentence for each problem that was found when the folder was opened. A damaged attempt is treated as if it was never made. */
@@ -117,23 +117,23 @@ public final class Store implements AutoCloseable {
     /** Writes or replaces a file that belongs to the whole run, and syncs it to the disk. */
     public void save(String name, String text) throws StoreException {
         try {
-            AtomicFiles.writeDurably(out.resolve(name), text);
-            AtomicFiles.syncFolder(out);
+            AtomicFiles.writeDurably(outputFolder.resolve(name), text);
+            AtomicFiles.syncFolder(outputFolder);
         } catch (IOException e) {
-            throw new StoreException("Cannot write " + out.resolve(name) + " (" + Disk.describe(e) + ").", e);
+            throw new StoreException("Cannot write " + outputFolder.resolve(name) + " (" + Disk.describe(e) + ").", e);
         }
     }
 
     /** The result of the newest intact attempt with this key, whatever its verdict is. */
     public synchronized Optional<AttemptResult> finished(AttemptKey attemptKey) {
         return newest(
-                attemptKey.learner(), attemptKey.exercise(), each -> each.task().equals(attemptKey));
+                attemptKey.learner(), attemptKey.exercise(), each -> each.key().equals(attemptKey));
     }
 
     /** The results of all intact attempts with this key, the newest first. */
     public synchronized List<AttemptResult> attemptsAt(AttemptKey attemptKey) {
         return attempts(attemptKey.learner(), attemptKey.exercise()).stream()
-                .filter(each -> each.task().equals(attemptKey))
+                .filter(each -> each.key().equals(attemptKey))
                 .sorted(StoredAttempt.BY_TIME.reversed())
                 .map(StoredAttempt::result)
                 .toList();
@@ -163,9 +163,9 @@ public final class Store implements AutoCloseable {
     }
 
     private void putLast(StoredAttempt attempt) {
-        List<StoredAttempt> own = intact.computeIfAbsent(keyOf(attempt.line()), any -> new ArrayList<>());
-        own.remove(attempt);
-        own.add(attempt);
+        List<StoredAttempt> learnerAttempts = intact.computeIfAbsent(keyOf(attempt.line()), any -> new ArrayList<>());
+        learnerAttempts.remove(attempt);
+        learnerAttempts.add(attempt);
         byAttempt.put(attempt.line().attempt(), attempt);
     }
 
@@ -184,11 +184,11 @@ public final class Store implements AutoCloseable {
                 .map(each -> each.getValue().get(each.getValue().size() - 1));
     }
 
-    private boolean isLastDamaged(List<String> key, Predicate<Index.Line> among) {
+    private boolean isLastDamaged(List<String> key, Predicate<Index.Line> filter) {
         List<Index.Line> changed = damaged.get(key);
         return changed != null
                 && index.lines().stream()
-                        .filter(line -> keyOf(line).equals(key) && among.test(line))
+                        .filter(line -> keyOf(line).equals(key) && filter.test(line))
                         .reduce((earlier, later) -> later)
                         .filter(changed::contains)
                         .isPresent();
@@ -205,10 +205,10 @@ public final class Store implements AutoCloseable {
                 .collect(Collectors.toSet());
         last().forEach(each -> toMark.remove(each.line().attempt()));
         for (Index.Line line : index.lines()) {
-            StoredAttempt again = byAttempt.get(line.attempt());
-            if (again != null && toMark.remove(line.attempt())) {
-                index.append(again.line());
-                putLast(again);
+            StoredAttempt attempt = byAttempt.get(line.attempt());
+            if (attempt != null && toMark.remove(line.attempt())) {
+                index.append(attempt.line());
+                putLast(attempt);
             }
         }
 
@@ -223,7 +223,7 @@ public final class Store implements AutoCloseable {
         }
         return found == null
                 ? Optional.empty()
-                : Optional.of(Receipt.read(out.resolve(found.line().receipt())));
+                : Optional.of(Receipt.read(outputFolder.resolve(found.line().receipt())));
     }
 
     /** The submitted text of a stored result. This reads only one file, whereas {@link #receipt} reads and verifies all files. */
@@ -233,7 +233,7 @@ public final class Store implements AutoCloseable {
             found = byAttempt.get(result.attempt());
         }
         Optional<Path> file = Optional.ofNullable(found)
-                .map(each -> out.resolve(each.line().receipt()).resolve(Manifest.SUBMISSION))
+                .map(each -> outputFolder.resolve(each.line().receipt()).resolve(Manifest.SUBMISSION))
                 .filter(Files::exists);
         return file.isEmpty()
                 ? Optional.empty()
@@ -254,19 +254,21 @@ public final class Store implements AutoCloseable {
      */
     public Path save(RunRecord run, RunInput input) throws StoreException {
         AttemptResult result = run.result();
-        Path draft = unfinished(out).resolve(FileName.of(result.attempt()));
+        Path draft = unfinished(outputFolder).resolve(FileName.of(result.attempt()));
         // Delete the draft after any failure, even an Error, so that drafts cannot fill the disk.
         try (Closeable leftovers = () -> Folders.delete(draft)) {
             Files.createDirectory(draft);
-            String sum = Receipt.write(draft, run, input);
+            String checksum = Receipt.write(draft, run, input);
             // Read the result back from its file, so that this run shows exactly what later runs will show.
             AttemptResult stored = ResultJson.read(StoredFile.text(draft.resolve(Manifest.RESULT)));
             return commit(
                     draft,
-                    new StoredAttempt(Index.Line.of(result, sum), AttemptKey.of(result, input.timeLimit()), stored));
+                    new StoredAttempt(
+                            Index.Line.of(result, checksum), AttemptKey.of(result, input.timeLimit()), stored));
         } catch (IOException | UncheckedIOException e) {
             throw new StoreException(
-                    "The attempt of " + result.learner() + " at " + result.exercise() + " could not be kept in " + out
+                    "The attempt of " + result.learner() + " at " + result.exercise() + " could not be kept in "
+                            + outputFolder
                             + " (" + Disk.describe(e)
                             + "). Make room, and start the same again: what was kept before is "
                             + "not done twice.",
@@ -275,7 +277,7 @@ public final class Store implements AutoCloseable {
     }
 
     private synchronized Path commit(Path draft, StoredAttempt attempt) throws IOException {
-        Path target = out.resolve(attempt.line().receipt());
+        Path target = outputFolder.resolve(attempt.line().receipt());
         Path folder = Files.createDirectories(Disk.folderOf(target));
         Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         AtomicFiles.syncFolder(folder);

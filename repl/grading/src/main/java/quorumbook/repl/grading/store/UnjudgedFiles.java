@@ -59,11 +59,11 @@ final class UnjudgedFiles {
                 throw new IOException("The file holds no object.");
             }
             if (content.format().equals(FORMAT) && content.learner().equals(learner)) {
-                Map<String, AttemptResult> own = new TreeMap<>();
+                Map<String, AttemptResult> byExercise = new TreeMap<>();
                 for (Group group : content.groups()) {
-                    group.exercises().forEach(each -> own.put(each.id(), result(learner, group.reason(), each)));
+                    group.exercises().forEach(each -> byExercise.put(each.id(), result(learner, group.reason(), each)));
                 }
-                results.put(learner, own);
+                results.put(learner, byExercise);
             } else {
                 remarks.accept(
                         Message.of("{0} belongs to another learner or a newer version, and does not count.", file));
@@ -76,7 +76,7 @@ final class UnjudgedFiles {
     }
 
     Stream<AttemptResult> all() {
-        return results.values().stream().flatMap(own -> own.values().stream());
+        return results.values().stream().flatMap(byExercise -> byExercise.values().stream());
     }
 
     private Path file(String learner) {

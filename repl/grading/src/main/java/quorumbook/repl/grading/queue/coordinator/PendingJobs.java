@@ -99,7 +99,7 @@ public final class PendingJobs {
         }
         // Use the coordinator's clock. The newest receipt counts when a run is resumed, so all receipts must have times
         // from one clock.
-        AttemptResult storedResult = store(job, result.record().at(clock.instant()));
+        AttemptResult storedResult = store(job, result.record().withGradedAt(clock.instant()));
         times = times.plus(result.spent());
         return Optional.of(storedResult);
     }
