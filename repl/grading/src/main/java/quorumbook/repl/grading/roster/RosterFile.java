@@ -100,7 +100,7 @@ final class RosterFile {
         boolean hasUnknownHeadings = table.header().isEmpty() && beginsWithHeadings(table.rows());
         for (Row row : table.rows()) {
             if (!table.separator().isEmpty() && spansLines(table, row)) {
-                throw table.refused(row, "a name or id spans several lines. Look for a missing quotation mark.");
+                throw table.errorAt(row, "a name or id spans several lines. Look for a missing quotation mark.");
             }
             Student student = table.header().isEmpty() ? studentWithoutHeader(row) : student(row, table);
             if (isPointsRow(student) || (isCanvas(table) && student.label().isEmpty())) {

@@ -45,7 +45,7 @@ final class RosterLayout implements Layout<Column> {
         for (Row row : table.rows()) {
             Optional<Integer> index = misplacedColumn(table, row).map(table.columns()::get);
             if (index.isPresent()) {
-                throw table.refused(
+                throw table.errorAt(
                         row,
                         "'%s' is in the column '%s', so the cells seem shifted. Keep an empty cell for a missing value, and put a name that has a comma into \"quotation marks\"."
                                 .formatted(row.cell(index.get()), table.header().get(index.get())));

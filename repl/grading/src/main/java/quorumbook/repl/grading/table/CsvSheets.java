@@ -30,7 +30,7 @@ final class CsvSheets {
                 separator,
                 rows,
                 IntStream.range(0, rows.size())
-                        .filter(i -> rows.get(i).spansLines() && !isClosed(source(rows, i, lines), separator))
+                        .filter(i -> rows.get(i).spansLines() && !isClosed(sourceText(rows, i, lines), separator))
                         .mapToObj(rows::get)
                         .findFirst());
     }
@@ -53,7 +53,7 @@ final class CsvSheets {
                 .toList();
     }
 
-    private static String source(List<Row> rows, int index, List<String> lines) {
+    private static String sourceText(List<Row> rows, int index, List<String> lines) {
         int end = index + 1 < rows.size() ? (int) rows.get(index + 1).line() - 1 : lines.size();
         return String.join("\n", lines.subList((int) rows.get(index).line() - 1, end));
     }

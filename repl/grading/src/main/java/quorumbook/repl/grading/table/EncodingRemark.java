@@ -15,18 +15,18 @@ public final class EncodingRemark {
 
     public static Optional<String> of(Path file, DecodedText decoded) {
         return decoded.isGuessed()
-                ? first(file, decoded, character -> character > 0x7f)
+                ? firstExcerpt(file, decoded, character -> character > 0x7f)
                         .map(found ->
                                 "%s: the file is not UTF-8, and is read as %s: '%s'. If that is wrong, save it as UTF-8."
                                         .formatted(found.where(), decoded.encoding(), found.text()))
-                : first(file, decoded, character -> character == '\uFFFD')
+                : firstExcerpt(file, decoded, character -> character == '\uFFFD')
                         .map(found -> "%s: a character was lost when the file was saved: '%s'. Type it again."
                                 .formatted(found.where(), found.text()));
     }
 
     private record Excerpt(String where, String text) {}
 
-    private static Optional<Excerpt> first(Path file, DecodedText decoded, IntPredicate isSuspect) {
+    private static Optional<Excerpt> firstExcerpt(Path file, DecodedText decoded, IntPredicate isSuspect) {
         List<String> lines = decoded.text().lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(index -> lines.get(index).chars().anyMatch(isSuspect))

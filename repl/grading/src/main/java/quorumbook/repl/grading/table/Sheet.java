@@ -9,6 +9,6 @@ import java.util.Optional;
  * @param name empty for CSV
  * @param separator empty for xlsx
  * @param rows the non-empty rows
- * @param unclosed the first row that continues into later lines because a quotation mark is missing
+ * @param unclosedRow the first row that continues into later lines because a quotation mark is missing
  */
-record Sheet(String name, String separator, List<Row> rows, Optional<Row> unclosed) {}
+record Sheet(String name, String separator, List<Row> rows, Optional<Row> unclosedRow) {}

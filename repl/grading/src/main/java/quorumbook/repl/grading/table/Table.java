@@ -46,25 +46,26 @@ public record Table<C>(Path file, String separator, List<String> header, Map<C, 
         return file + ":" + row.line();
     }
 
-    public IllegalArgumentException refused(Row row, String why) {
+    public IllegalArgumentException errorAt(Row row, String why) {
         return new IllegalArgumentException(where(row) + ": " + why);
     }
 
     /** Builds one warning for all the given rows, which quotes the first row. Empty if there are no rows. */
-    public Optional<String> remark(List<Row> some, String what) {
-        return some.stream()
+    public Optional<String> remark(List<Row> affectedRows, String problem) {
+        return affectedRows.stream()
                 .findFirst()
                 .map(first -> "%s: %s: '%s'%s."
                         .formatted(
                                 where(first),
-                                what,
+                                problem,
                                 first.excerpt(),
-                                some.size() == 1
+                                affectedRows.size() == 1
                                         ? ""
                                         : ", and %d more up to line %d"
                                                 .formatted(
-                                                        some.size() - 1,
-                                                        some.get(some.size() - 1)
+                                                        affectedRows.size() - 1,
+                                                        affectedRows
+                                                                .get(affectedRows.size() - 1)
                                                                 .line())));
     }
 }

@@ -17,7 +17,7 @@ public final class TableEditor<C> {
     private final List<String> lines;
     private final String lineEnd;
     private final NavigableMap<Long, Row> rows = new TreeMap<>();
-    private final StringBuilder added = new StringBuilder();
+    private final StringBuilder addedLines = new StringBuilder();
 
     /** @param text the text from which the table was read */
     public TableEditor(Table<C> table, String text) {
@@ -29,7 +29,7 @@ public final class TableEditor<C> {
     }
 
     public void add(Map<C, String> cells) {
-        added.append(format(new Row(0, List.of()), cells));
+        addedLines.append(format(new Row(0, List.of()), cells));
     }
 
     public void change(long line, Map<C, String> cells) {
@@ -52,13 +52,13 @@ public final class TableEditor<C> {
 
     /** The edited file's text. It starts with a byte order mark, so that Excel reads and saves the file as UTF-8. */
     public String text() {
-        return "\uFEFF" + String.join("", lines) + added;
+        return "\uFEFF" + String.join("", lines) + addedLines;
     }
 
-    private String format(Row row, Map<C, String> changed) {
+    private String format(Row row, Map<C, String> changedCells) {
         String[] cells =
                 IntStream.range(0, table.header().size()).mapToObj(row::cell).toArray(String[]::new);
-        table.columns().forEach((column, index) -> cells[index] = changed.getOrDefault(column, cells[index]));
+        table.columns().forEach((column, index) -> cells[index] = changedCells.getOrDefault(column, cells[index]));
         return Stream.of(cells).map(TableEditor::quoted).collect(Collectors.joining(table.separator(), "", lineEnd));
     }
 

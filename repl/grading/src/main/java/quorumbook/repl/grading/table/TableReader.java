@@ -47,17 +47,17 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                 .forEach(other ->
                         remarks.accept("%s: the sheet '%s' is not read, only '%s'. Move any rows that count there."
                                 .formatted(file, other.name(), sheet.name())));
-        Table<C> table = header.map(this::below)
+        Table<C> table = header.map(this::tableBelow)
                 .orElseGet(() -> new Table<>(file, sheet.separator(), List.of(), Map.of(), sheet.rows()));
-        Optional<Row> unclosed = sheet.unclosed()
+        Optional<Row> unclosed = sheet.unclosedRow()
                 .or(() -> table.rows().stream()
                         .filter(row -> containsARow(table, row))
                         .findFirst());
         if (unclosed.isPresent()) {
-            throw table.refused(unclosed.get(), "a cell runs on into the next lines. Add the missing quotation mark.");
+            throw table.errorAt(unclosed.get(), "a cell runs on into the next lines. Add the missing quotation mark.");
         }
         header.ifPresent(found -> {
-            checkTitle(table, sheet.rows().subList(0, found.index()));
+            checkRowsAboveHeader(table, sheet.rows().subList(0, found.index()));
             checkColumns(table, found.row());
         });
         return table;
@@ -107,7 +107,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     }
 
     /** The table below the header. Repetitions of the header, which concatenated files have, are skipped. */
-    private Table<C> below(Header<C> header) {
+    private Table<C> tableBelow(Header<C> header) {
         List<Row> rows = new ArrayList<>();
         Sheet sheet = header.sheet();
         for (Row row : sheet.rows().subList(header.index() + 1, sheet.rows().size())) {
@@ -138,10 +138,10 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                         .anyMatch(inner -> inner.cells().size() > 1 && layout.isData(table.cells(inner)));
     }
 
-    private void checkTitle(Table<C> table, List<Row> above) {
+    private void checkRowsAboveHeader(Table<C> table, List<Row> above) {
         for (Row row : above) {
             if (layout.isData(table.cells(row))) {
-                throw table.refused(
+                throw table.errorAt(
                         row,
                         "this row is above the header, as after sorting. Move the header to the top, or delete the row if it is a title.");
             }
@@ -153,7 +153,7 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
         int width = header.cells().size();
         for (Row row : table.rows()) {
             if (row.hasTextFrom(width)) {
-                throw table.refused(
+                throw table.errorAt(
                         row,
                         "the line has more cells than the header. Put a cell that has a '%s' into \"quotation marks\"."
                                 .formatted(table.separator()));

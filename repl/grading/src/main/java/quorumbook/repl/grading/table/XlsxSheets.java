@@ -85,7 +85,7 @@ final class XlsxSheets {
             return "";
         }
         if (cell.getValue() instanceof BigDecimal number) {
-            return shown(number.round(DIGITS), Objects.requireNonNullElse(cell.getDataFormatString(), ""));
+            return formatNumber(number.round(DIGITS), Objects.requireNonNullElse(cell.getDataFormatString(), ""));
         }
         // Some programs store a formula without its result. Such a cell must not be read as empty.
         boolean lacksResult = cell.getFormula() != null && cell.getValue() == null;
@@ -93,7 +93,7 @@ final class XlsxSheets {
     }
 
     /** Formats a number as Excel shows it. A long student id may be stored as 2.021001E6, the id 0031001 as 31001, and 85% as 0.85. */
-    private static String shown(BigDecimal number, String format) {
+    private static String formatNumber(BigDecimal number, String format) {
         if (format.endsWith("%")) {
             return number.movePointRight(2).stripTrailingZeros().toPlainString() + "%";
         }
