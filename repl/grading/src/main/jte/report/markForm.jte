@@ -8,7 +8,7 @@
 !{var members = screen.group().members();}
 !{var selected = screen.selected();}
 <form autocomplete="off" data-exercise="${shown.result().exercise()}" data-comment="${screen.work(shown).comment()}">
-    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortText()}" value="${screen.work(shown).setPoints()}"> / ${Score.plain(shown.points().max())}</label>
+    <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortText()}" value="${screen.work(shown).teacherPointsText()}"> / ${Score.plain(shown.points().max())}</label>
     <p class="about">${Texts.of("If you leave them empty, the points follow the grader.")}</p>
     <label>${Texts.of("Comment for the learner")} <textarea name="comment" placeholder="${Texts.of("Shift+Enter starts a new line.")}" rows="3"></textarea></label>
     @if(shown.is(Adjustment.Flag.LATE))<p class="caution">${Texts.of("This work is late. Points that you set replace any late penalty.")}</p>@endif

@@ -36,7 +36,8 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
         boolean isNamed = request.isNamedByTeacher() && !Collections.disjoint(all, request.namedExercises());
         return isNamed
                 ? request.namedExercises().stream()
-                        .filter(id -> all.contains(id) || term().with(id).isEmpty())
+                        .filter(id ->
+                                all.contains(id) || term().findByExercise(id).isEmpty())
                         .toList()
                 : all;
     }
@@ -102,7 +103,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
     }
 
     private List<Assignment> earlierAssignments(SiteDownload download) {
-        return term().with(importsOfSameAssignment(download).stream()
+        return term().findByExercise(importsOfSameAssignment(download).stream()
                 .flatMap(each -> scopes.namedExercises(each).stream())
                 .toList());
     }
@@ -117,7 +118,7 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
 
     /** Returns warnings about signs that the teacher meant another assignment. */
     List<String> warnings(SiteDownload download, List<String> exercises) {
-        List<Assignment> chosen = term().with(exercises);
+        List<Assignment> chosen = term().findByExercise(exercises);
         if (chosen.isEmpty()) {
             return List.of();
         }

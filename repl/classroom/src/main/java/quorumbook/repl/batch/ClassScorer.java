@@ -118,7 +118,7 @@ final class ClassScorer {
             exercises = exercises(overrides.exercises());
         }
         appliedOverrides = overrides;
-        overrides.saveMemory(exercises.assigned(), gradeClass.request().rubric(), store);
+        overrides.saveSnapshots(exercises.assigned(), gradeClass.request().rubric(), store);
 
         ClassGrades grades = new ClassGrades(List.copyOf(rows.values()), gradeClass.roster());
         Set<String> assigned = Set.copyOf(exercises.assigned());

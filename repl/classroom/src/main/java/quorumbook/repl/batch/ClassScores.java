@@ -60,7 +60,8 @@ public record ClassScores(
             GradeClass gradeClass, GradebookFormat.Exercises exercises) {
         List<Assignment> exported = gradeClass.siteSelection().assignments();
         List<String> current = exercises.current().stream()
-                .filter(id -> gradeClass.request().term().with(id).stream().allMatch(exported::contains))
+                .filter(id ->
+                        gradeClass.request().term().findByExercise(id).stream().allMatch(exported::contains))
                 .toList();
         return new GradebookFormat.Exercises(exercises.assigned(), current, exercises.assignments());
     }

@@ -64,7 +64,7 @@ public record GradeClass(
         }
         List<String> remarks = new ArrayList<>(problems);
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
-        remarks.addAll(request.term().remarksWith(deadlines.unused()));
+        remarks.addAll(request.term().remarksWith(deadlines.unmatchedExtensions()));
         GradeClass gradeClass = new GradeClass(
                 request,
                 work,
@@ -99,7 +99,7 @@ public record GradeClass(
     }
 
     private void grantExtensions(MoodleAssignment moodleAssignment) {
-        for (Assignment assignment : request.term().with(moodleAssignment.exercises())) {
+        for (Assignment assignment : request.term().findByExercise(moodleAssignment.exercises())) {
             for (MoodleRow row : moodleAssignment.rows().values()) {
                 row.ownDue()
                         .in(assignment.due().getZone())

@@ -89,7 +89,7 @@ public record GradeRequest(
 
     /** The term's assignments that have an exercise to grade. */
     List<Assignment> assignments() {
-        return term.with(wantedExercises());
+        return term.findByExercise(wantedExercises());
     }
 
     /** Whether this is one learner's submission, as an autograder grades it. */

@@ -31,7 +31,7 @@ record ImportList(GradeClass gradeClass) {
         List<Assignment> assignments = gradeClass
                 .request()
                 .term()
-                .with(
+                .findByExercise(
                         gradeClass.downloadedExercises().isEmpty()
                                 ? gradeClass.request().namedExercises()
                                 : gradeClass.downloadedExercises());
@@ -70,9 +70,9 @@ record ImportList(GradeClass gradeClass) {
 
     static List<String> names(List<String> exercises, Term term) {
         return exercises.stream()
-                .sorted(Comparator.comparing(
-                        id -> term.with(id).map(term.assignments()::indexOf).orElse(Integer.MAX_VALUE)))
-                .map(id -> term.with(id)
+                .sorted(Comparator.comparing(id ->
+                        term.findByExercise(id).map(term.assignments()::indexOf).orElse(Integer.MAX_VALUE)))
+                .map(id -> term.findByExercise(id)
                         .filter(each -> exercises.containsAll(each.exercises()))
                         .map(Assignment::name)
                         .orElse(LessonId.of(id).name()))

@@ -183,7 +183,11 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                 .candidates()
                 .filter(each -> each.isUndated() && each.upload().identity().site() == Identity.Site.MOODLE)
                 .filter(each -> exercises.contains(each.exercise())
-                        && gradeClass.request().term().with(each.exercise()).isPresent());
+                        && gradeClass
+                                .request()
+                                .term()
+                                .findByExercise(each.exercise())
+                                .isPresent());
         return joinNames(undated.map(each -> name(each.learner())))
                 .map(names -> Message.of(
                         "No grading worksheet has the time of the uploads of {0}, so they count as punctual. Give the download again with a new worksheet.",
@@ -231,7 +235,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
      * file, and it counts the seconds of the due minute as late.
      */
     private Optional<String> latenessMismatchNotice(MoodleAssignment moodleAssignment) {
-        List<Assignment> assignments = gradeClass.request().term().with(moodleAssignment.exercises());
+        List<Assignment> assignments = gradeClass.request().term().findByExercise(moodleAssignment.exercises());
         if (assignments.size() != 1 || assignments.get(0).late().percent() == 0) {
             return Optional.empty();
         }
@@ -241,7 +245,7 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
         for (MoodleRow row : moodleAssignment.rows().values()) {
             Optional<ZonedDateTime> time = row.submittedAt().in(assignment.due().getZone());
             Optional<Person> person =
-                    gradeClass.person(row).filter(each -> !deadlines.isExtendedByTerm(each, assignment));
+                    gradeClass.person(row).filter(each -> !deadlines.hasExtensionInTermFile(each, assignment));
             if (time.isPresent()
                     && person.isPresent()
                     && !row.cells().cell(Column.STATUS).isEmpty()) {

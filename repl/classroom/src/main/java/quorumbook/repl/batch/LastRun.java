@@ -114,7 +114,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
         Stream<String> texts = entry.person().keys().stream()
                 .flatMap(key -> gradeClass.handIns().texts(key, exercise))
                 .map(HandIn::textSha256);
-        Stream<String> unjudged = work.latest().stream()
+        Stream<String> unjudged = work.latestResults().stream()
                 .filter(each -> each.submitted().isEmpty() && !each.nothingHandedIn())
                 .map(AttemptResult::attempt);
         Points points = work.byGrader().points();
@@ -129,7 +129,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                 gradeClass
                         .request()
                         .term()
-                        .with(exercise)
+                        .findByExercise(exercise)
                         .map(each -> gradeClass
                                         .handIns()
                                         .deadlines()

@@ -65,7 +65,10 @@ final class Marking {
             if (!work.version().equals(shown)) {
                 throw new IllegalArgumentException(Message.of(
                         "The result of {0} was changed meanwhile. The grader gives {1}, and the mark has the points “{2}” and the comment “{3}”. To replace it, reload this page and save again.",
-                        row.name(), Score.of(work.byGrader()).fractionText(), work.setPoints(), work.comment()));
+                        row.name(),
+                        Score.of(work.byGrader()).fractionText(),
+                        work.teacherPointsText(),
+                        work.comment()));
             }
             changes.add(new Change(
                     row.person(),

@@ -40,7 +40,7 @@ record SiteSelection(GradeRequest request, List<String> downloadedExercises, Dea
 
     /** Whether Moodle had no upload of this student when these exercises were due. Without {@code --term}, Moodle's due time applies. */
     boolean isOverdue(MoodleRow row, Entry entry, List<String> exercises) {
-        Optional<Instant> due = request.term().with(exercises).stream()
+        Optional<Instant> due = request.term().findByExercise(exercises).stream()
                 .map(each -> deadlines.due(entry.key(), each).toInstant())
                 .max(Comparator.naturalOrder());
         return due.stream().allMatch(request.now()::isAfter) && row.isMissingAfter(due.orElse(Instant.MAX));

@@ -143,7 +143,7 @@ final class SubmissionReader {
                 .filter(each -> each.kind() == Kind.CLASSROOM)
                 .forEach(each -> classrooms.put(each.paths(), scopes.namedExercises(each)));
         List<String> due = request.namedExercises().stream()
-                .filter(id -> term.with(id).stream().allMatch(each -> request.isDue(each, each.due())))
+                .filter(id -> term.findByExercise(id).stream().allMatch(each -> request.isDue(each, each.due())))
                 .toList();
         for (Map.Entry<List<String>, List<String>> each : classrooms.entrySet()) {
             List<Path> paths = each.getKey().stream().map(Path::of).toList();

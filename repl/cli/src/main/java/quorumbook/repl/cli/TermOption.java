@@ -70,7 +70,8 @@ final class TermOption {
 
     /** The exercises to grade: those given with {@code --exercise}, and those of the chosen assignments. Empty means the whole course. */
     List<String> exercises(Term term, List<String> givenExercises) {
-        List<Assignment> assignments = asOf(givenExercises).map(term::begun).orElseGet(() -> named(term));
+        List<Assignment> assignments =
+                asOf(givenExercises).map(term::pastAndCurrent).orElseGet(() -> named(term));
         return Stream.concat(givenExercises.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
     }

@@ -80,7 +80,7 @@ public final class TermFiles {
             People people = People.of(learners, learners.rows().keySet(), students);
             Deadlines deadlines = Deadlines.of(assignments, people, problems::add);
             students.map(Roster::remarks).ifPresent(problems::addAll);
-            problems.addAll(assignments.remarksWith(deadlines.unused()));
+            problems.addAll(assignments.remarksWith(deadlines.unmatchedExtensions()));
             applied = new Applied(people, deadlines, points, problems);
             lastInputs = inputs;
         }

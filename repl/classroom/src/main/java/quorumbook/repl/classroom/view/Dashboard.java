@@ -87,7 +87,7 @@ public record Dashboard(
                         curriculum,
                         all,
                         focus,
-                        focus.flatMap(exercise -> term.with(exercise.id())),
+                        focus.flatMap(exercise -> term.findByExercise(exercise.id())),
                         options.projector()),
                 options.projector() ? "" : lastMessage(sentMessages, now),
                 options.projector() ? enrolment.withoutNames() : enrolment);

@@ -75,7 +75,7 @@ public final class Entries {
         // that row.
         return person.student()
                 .map(each -> !each.isAnonymous())
-                .orElseGet(() -> scoring.term().with(exercise).isPresent());
+                .orElseGet(() -> scoring.term().findByExercise(exercise).isPresent());
     }
 
     private Scored scoreMissingWork(Person person, List<AttemptResult> personResults, AttemptResult template) {

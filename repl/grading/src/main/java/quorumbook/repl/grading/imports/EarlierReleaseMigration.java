@@ -70,7 +70,7 @@ public final class EarlierReleaseMigration {
                 .filter(result -> history.apply(result).stream()
                         .noneMatch(each -> each.isCopy() && each.submitted().equals(result.submitted())))
                 .collect(Collectors.groupingBy(
-                        result -> term.with(result.exercise())
+                        result -> term.findByExercise(result.exercise())
                                 .map(Assignment::name)
                                 .orElse(namedExercises.contains(result.exercise()) ? result.exercise() : ""),
                         TreeMap::new,

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.term.Term;
  */
 public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
     public static Scope of(List<String> exercises, Term term) {
-        List<Assignment> affectedAssignments = term.with(exercises);
+        List<Assignment> affectedAssignments = term.findByExercise(exercises);
         boolean coversWholeAssignments =
                 affectedAssignments.stream().allMatch(each -> exercises.containsAll(each.exercises()));
         return new Scope(
@@ -36,7 +36,7 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
         }
         return Stream.concat(
                         namedAssignments.stream().flatMap(each -> each.exercises().stream()),
-                        exercises.stream().filter(id -> term.with(id).isEmpty()))
+                        exercises.stream().filter(id -> term.findByExercise(id).isEmpty()))
                 .sorted()
                 .toList();
     }
@@ -52,9 +52,10 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
         if (term.equals(Term.NONE)) {
             return exercises.isEmpty() ? this : new Scope(assignments, exercises, others);
         }
-        List<Assignment> namedAssignments = term.with(exercises);
+        List<Assignment> namedAssignments = term.findByExercise(exercises);
         Stream<String> keptExercises = others.stream()
-                .filter(id -> namedAssignments.isEmpty() || namedAssignments.containsAll(term.with(List.of(id))));
+                .filter(id ->
+                        namedAssignments.isEmpty() || namedAssignments.containsAll(term.findByExercise(List.of(id))));
         return of(Stream.concat(exercises.stream(), keptExercises).toList(), term);
     }
 }

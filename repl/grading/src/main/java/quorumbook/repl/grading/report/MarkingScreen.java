@@ -55,7 +55,7 @@ public record MarkingScreen(
 
     /** The learner's latest texts that do not count, such as a late text that earns less than the text that was on time. */
     public List<String> otherVersions() {
-        return work(shown).latest().stream()
+        return work(shown).latestResults().stream()
                 .filter(each -> !each.submitted().equals(shown.result().submitted()))
                 .flatMap(each -> page.texts().read(each).submission().stream())
                 .toList();

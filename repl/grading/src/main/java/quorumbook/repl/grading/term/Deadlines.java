@@ -25,11 +25,11 @@ import quorumbook.repl.grading.rubric.Scored;
 public final class Deadlines {
 
     private final Term term;
-    private final Map<Grant, ZonedDateTime> extensions = new HashMap<>();
-    private final List<Assignment.Extension> unused = new ArrayList<>();
+    private final Map<ExtensionKey, ZonedDateTime> extensions = new HashMap<>();
+    private final List<Assignment.Extension> unmatchedExtensions = new ArrayList<>();
     private final Map<Assignment.Extension, Person> students = new HashMap<>();
 
-    private record Grant(String learner, String assignment) {}
+    private record ExtensionKey(String learner, String assignment) {}
 
     private Deadlines(Term term) {
         this.term = term;
@@ -44,7 +44,7 @@ public final class Deadlines {
                     people.find(extension.student(), extension.where())
                             .ifPresentOrElse(
                                     person -> deadlines.grant(extension, person, assignment),
-                                    () -> deadlines.unused.add(extension));
+                                    () -> deadlines.unmatchedExtensions.add(extension));
                 } catch (IllegalArgumentException e) {
                     problems.accept(String.valueOf(e.getMessage()));
                 }
@@ -66,7 +66,9 @@ public final class Deadlines {
         // Include key(), because a student without a submission is identified only by the key of their roster row.
         Stream.concat(Stream.of(person.key()), person.keys().stream())
                 .forEach(key -> extensions.merge(
-                        new Grant(key, assignment.name()), due, (one, other) -> one.isAfter(other) ? one : other));
+                        new ExtensionKey(key, assignment.name()),
+                        due,
+                        (one, other) -> one.isAfter(other) ? one : other));
     }
 
     /** The names under which the term file grants extensions to this person. */
@@ -79,13 +81,13 @@ public final class Deadlines {
                 .toList();
     }
 
-    public boolean isExtendedByTerm(Person person, Assignment assignment) {
+    public boolean hasExtensionInTermFile(Person person, Assignment assignment) {
         return assignment.extensions().stream().anyMatch(each -> person.equals(students.get(each)));
     }
 
     /** The extensions that match no student of this class. The term file may be shared by several sections of a course. */
-    public List<Assignment.Extension> unused() {
-        return List.copyOf(unused);
+    public List<Assignment.Extension> unmatchedExtensions() {
+        return List.copyOf(unmatchedExtensions);
     }
 
     public Term term() {
@@ -93,7 +95,7 @@ public final class Deadlines {
     }
 
     public ZonedDateTime due(String learner, Assignment assignment) {
-        return extensions.getOrDefault(new Grant(learner, assignment.name()), assignment.due());
+        return extensions.getOrDefault(new ExtensionKey(learner, assignment.name()), assignment.due());
     }
 
     /**
@@ -104,7 +106,7 @@ public final class Deadlines {
         if (arrival.kind() == Arrival.Kind.MARKED_LATE) {
             return 1;
         }
-        return term.with(exercise)
+        return term.findByExercise(exercise)
                 .flatMap(assignment -> {
                     ZonedDateTime end = due(learner, assignment).plusMinutes(1);
                     return arrival.in(assignment.due().getZone())
@@ -118,11 +120,11 @@ public final class Deadlines {
     public Scored apply(Arrival arrival, Scored scored) {
         String learner = scored.result().learner();
         long days = daysLate(learner, scored.result().exercise(), arrival);
-        Optional<Assignment> assignment = term.with(scored.result().exercise());
+        Optional<Assignment> assignment = term.findByExercise(scored.result().exercise());
         // Without an arrival time, it is unknown whether the work arrived within the extension.
         boolean mayBeWithinExtension = arrival.kind() == Arrival.Kind.MARKED_LATE
                 && assignment
-                        .filter(each -> extensions.containsKey(new Grant(learner, each.name())))
+                        .filter(each -> extensions.containsKey(new ExtensionKey(learner, each.name())))
                         .isPresent();
         if (days == 0 || mayBeWithinExtension) {
             return scored;

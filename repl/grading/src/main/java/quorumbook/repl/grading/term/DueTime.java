@@ -37,7 +37,7 @@ record DueTime(YamlValue value) {
     ZonedDateTime read(Optional<ZoneId> defaultZone) {
         Matcher parts = PARTS.matcher(value.text());
         if (!parts.matches() || parts.group("time") == null) {
-            throw refused("'%s' has no time of day with a colon".formatted(value.text()));
+            throw formatError("'%s' has no time of day with a colon".formatted(value.text()));
         }
         LocalDate date = date(parts.group("date"));
         LocalTime time = time(parts.group("time"));
@@ -46,7 +46,7 @@ record DueTime(YamlValue value) {
                 .atZone(
                         zone.isEmpty()
                                 ? defaultZone.orElseThrow(
-                                        () -> refused("'%s' has no time zone".formatted(value.text())))
+                                        () -> formatError("'%s' has no time zone".formatted(value.text())))
                                 : zone(zone));
     }
 
@@ -54,7 +54,7 @@ record DueTime(YamlValue value) {
         try {
             return LocalDate.parse(text, DATE);
         } catch (DateTimeException e) {
-            throw refused((text.matches("\\d{4}-\\d\\d?-\\d\\d?")
+            throw formatError((text.matches("\\d{4}-\\d\\d?-\\d\\d?")
                             ? "the date '%s' does not exist"
                             : "the date '%s' is not in the form year-month-day")
                     .formatted(text));
@@ -65,7 +65,7 @@ record DueTime(YamlValue value) {
         try {
             return LocalTime.parse(text, TIME).withSecond(0);
         } catch (DateTimeException e) {
-            throw refused("the time '%s' is not one from 00:00 to 23:59".formatted(text));
+            throw formatError("the time '%s' is not one from 00:00 to 23:59".formatted(text));
         }
     }
 
@@ -91,7 +91,7 @@ record DueTime(YamlValue value) {
         }
     }
 
-    private IllegalArgumentException refused(String why) {
+    private IllegalArgumentException formatError(String why) {
         return value.error(why + "; write it like 2027-03-08 23:59 Europe/Berlin");
     }
 

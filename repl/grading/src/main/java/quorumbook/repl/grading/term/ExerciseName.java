@@ -10,18 +10,18 @@ final class ExerciseName {
     private ExerciseName() {}
 
     /** @throws IllegalArgumentException if the name does not match exactly one exercise; the message begins with {@code where} */
-    static String resolve(String name, Collection<String> known, String where) {
-        List<String> found = matches(name, known);
+    static String resolve(String name, Collection<String> knownExercises, String where) {
+        List<String> found = matches(name, knownExercises);
         if (found.size() != 1) {
             throw new IllegalArgumentException("%s: '%s' does not name one exercise. Write one of %s."
-                    .formatted(where, name, String.join(", ", found.isEmpty() ? known : found)));
+                    .formatted(where, name, String.join(", ", found.isEmpty() ? knownExercises : found)));
         }
         return found.get(0);
     }
 
-    static List<String> matches(String name, Collection<String> known) {
+    static List<String> matches(String name, Collection<String> knownExercises) {
         String lower = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        return known.stream()
+        return knownExercises.stream()
                 .filter(id -> id.equals(lower) || id.endsWith("/" + lower))
                 .toList();
     }

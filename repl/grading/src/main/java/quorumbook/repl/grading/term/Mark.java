@@ -9,10 +9,10 @@ import quorumbook.repl.grading.rubric.Score;
  *
  * @param points empty if the grader's points apply
  */
-public record Mark(Optional<BigDecimal> points, String comment, Basis basis) {
+public record Mark(Optional<BigDecimal> points, String comment, MarkedWorkSnapshot basis) {
     /** The mark as text, such as {@code 7.5 “Close”}; empty if it only confirms the points. A spreadsheet's save does not change it. */
     public String quoted() {
-        String words = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
-        return (points.map(Score::plain).orElse("") + words).strip();
+        String quotedComment = comment.isEmpty() ? "" : " “" + comment.replaceAll("\\s+", " ") + "”";
+        return (points.map(Score::plain).orElse("") + quotedComment).strip();
     }
 }

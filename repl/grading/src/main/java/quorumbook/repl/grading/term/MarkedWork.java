@@ -14,12 +14,12 @@ import quorumbook.repl.grading.rubric.Scored;
  * A learner's work on one exercise, with the teacher's mark if there is a mark.
  *
  * @param byGrader the version of the work that counts, with the grader's points after the late rule
- * @param latest the learner's latest result from each source of submissions, such as a workbook
+ * @param latestResults the learner's latest result from each source of submissions, such as a workbook
  */
-public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<Mark> mark) {
-    Basis basis() {
-        return new Basis(
-                latest.stream()
+public record MarkedWork(Scored byGrader, List<AttemptResult> latestResults, Optional<Mark> mark) {
+    MarkedWorkSnapshot snapshot() {
+        return new MarkedWorkSnapshot(
+                latestResults.stream()
                         .map(AttemptResult::submitted)
                         .filter(text -> !text.isEmpty())
                         .toList(),
@@ -31,11 +31,11 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
 
     /** A hash of the work and its mark. The marking page sends it back, to identify the state that it has shown. */
     public String version() {
-        return Sha256.of(basis() + "\n" + mark);
+        return Sha256.of(snapshot() + "\n" + mark);
     }
 
     /** The points that the teacher has set, as text; empty if the teacher has not set points. */
-    public String setPoints() {
+    public String teacherPointsText() {
         return mark.flatMap(Mark::points).map(Score::plain).orElse("");
     }
 
@@ -54,39 +54,40 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latest, Optional<M
      * @throws IllegalArgumentException for invalid points or an invalid comment; the message has the learner's name
      */
     public Mark markFromInput(String points, String comment, String name) {
-        Basis now = basis();
-        Optional<BigDecimal> confirming =
+        MarkedWorkSnapshot now = snapshot();
+        Optional<BigDecimal> confirmablePoints =
                 now.byGrader().filter(any -> !now.submissions().isEmpty());
-        Optional<BigDecimal> set = OverridesFile.points(
+        Optional<BigDecimal> teacherPoints = OverridesFile.points(
                         points.strip(), byGrader.result().exercise(), now.max(), name)
-                .filter(number -> confirming.stream().noneMatch(each -> each.compareTo(number) == 0));
-        return new Mark(set, OverridesFile.comment(comment.strip(), name), now);
+                .filter(number -> confirmablePoints.stream().noneMatch(each -> each.compareTo(number) == 0));
+        return new Mark(teacherPoints, OverridesFile.comment(comment.strip(), name), now);
     }
 
     /** The mark converted to the current maximum; empty unless it was given for another maximum. */
     public Optional<Mark> rescaled() {
-        return mark.filter(old -> !old.basis().hasMaxOf(basis()))
+        return mark.filter(old -> !old.basis().hasSameMaxAs(snapshot()))
                 .map(old -> new Mark(
-                        old.points().map(each -> old.basis().scaled(each, basis().max())),
+                        old.points()
+                                .map(each -> old.basis().scaled(each, snapshot().max())),
                         old.comment(),
-                        old.basis().rescaledTo(basis())));
+                        old.basis().rescaledTo(snapshot())));
     }
 
     /** Applies the mark to the grader's score. {@code source} is the file and line of the mark. */
     Scored scored(String source) {
         Mark given = mark.orElseThrow();
         Adjustment adjustment = byGrader.adjustment()
-                .withMark(given.comment(), source, given.basis().changesTo(basis()));
+                .withMark(given.comment(), source, given.basis().changesTo(snapshot()));
         return given.points()
-                .map(set -> new Scored(
+                .map(teacherPoints -> new Scored(
                         byGrader.result(),
-                        byGrader.points().setTo(set),
-                        adjustment.with(note(set), Adjustment.Flag.OVERRIDDEN)))
+                        byGrader.points().setTo(teacherPoints),
+                        adjustment.with(note(teacherPoints), Adjustment.Flag.OVERRIDDEN)))
                 .orElse(byGrader.with(adjustment));
     }
 
-    private Sentence note(BigDecimal set) {
-        String points = Score.plain(set);
+    private Sentence note(BigDecimal teacherPoints) {
+        String points = Score.plain(teacherPoints);
         String earned = Score.plain(byGrader.points().earned());
         if (byGrader.needsReview()) {
             return Sentence.of("The teacher has set the points to {0}; they were open.", points);

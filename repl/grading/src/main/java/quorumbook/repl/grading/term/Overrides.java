@@ -30,22 +30,23 @@ public final class Overrides {
 
     private final Map<List<String>, Line> lines = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
-    private final MarkMemory memory;
+    private final MarkSnapshotStore snapshots;
 
-    private Overrides(MarkMemory memory) {
-        this.memory = memory;
+    private Overrides(MarkSnapshotStore snapshots) {
+        this.snapshots = snapshots;
     }
 
     public static Overrides none() {
-        return new Overrides(new MarkMemory());
+        return new Overrides(new MarkSnapshotStore());
     }
 
     /** Reads the overrides files. Throws {@link IllegalArgumentException} for a mistake, with the file, the line and what to do. */
-    public static Overrides in(Path out, People people, Collection<String> known, Rubric rubric) {
-        Overrides overrides = new Overrides(MarkMemory.in(out));
+    public static Overrides in(Path outputFolder, People people, Collection<String> knownExercises, Rubric rubric) {
+        Overrides overrides = new Overrides(MarkSnapshotStore.in(outputFolder));
         Consumer<String> remarks = overrides.remarks::add;
-        overrides.lines.putAll(new OverridesFolder(out, remarks)
-                .read(file -> new OverridesFile(file, people, known, rubric::max, overrides.memory, remarks)));
+        overrides.lines.putAll(new OverridesFolder(outputFolder, remarks)
+                .read(file ->
+                        new OverridesFile(file, people, knownExercises, rubric::max, overrides.snapshots, remarks)));
         return overrides;
     }
 
@@ -57,30 +58,33 @@ public final class Overrides {
     /**
      * Stores which submissions each new line refers to. Also creates {@value #FILE} if it is missing.
      *
-     * @param seen supplies a function from a person and an exercise to the SHA-256 hashes of the submissions that the teacher has seen;
+     * @param seenSubmissions supplies a function from a person and an exercise to the SHA-256 hashes of the submissions that the teacher has seen;
      *     called only if a line is new
      */
-    public void record(Supplier<BiFunction<Person, String, List<String>>> seen, Path out, Store store)
+    public void record(
+            Supplier<BiFunction<Person, String, List<String>>> seenSubmissions, Path outputFolder, Store store)
             throws IOException {
-        if (Files.notExists(out.resolve(FILE))) {
+        if (Files.notExists(outputFolder.resolve(FILE))) {
             // With the byte order mark, Excel reads and saves the file as UTF-8.
             store.save(FILE, "\uFEFF" + String.join(",", OverridesFile.HEADER) + "\n");
         }
-        BiFunction<Person, String, List<String>> texts =
-                lines.values().stream().allMatch(memory::hasSubmissions) ? (person, exercise) -> List.of() : seen.get();
-        lines.values().forEach(line -> memory.addSubmissions(line, () -> texts.apply(line.person(), line.exercise())));
-        memory.save(store);
+        BiFunction<Person, String, List<String>> texts = lines.values().stream().allMatch(snapshots::hasSubmissions)
+                ? (person, exercise) -> List.of()
+                : seenSubmissions.get();
+        lines.values()
+                .forEach(line -> snapshots.addSubmissions(line, () -> texts.apply(line.person(), line.exercise())));
+        snapshots.save(store);
     }
 
     /** Saves the snapshots that {@link #work} has recorded for new lines, and the maximum points of the exercises that the report shows. */
-    public void saveMemory(List<String> shown, Rubric rubric, Store store) throws IOException {
-        shown.forEach(exercise -> memory.setShownMaximum(exercise, rubric.max(exercise)));
-        memory.save(store);
+    public void saveSnapshots(List<String> reportedExercises, Rubric rubric, Store store) throws IOException {
+        reportedExercises.forEach(exercise -> snapshots.setReportedMaximum(exercise, rubric.max(exercise)));
+        snapshots.save(store);
     }
 
     /** The overrides files of the teacher and of the teaching assistants in the output folder. */
-    public static List<Path> files(Path out) {
-        return new OverridesFolder(out, remark -> {}).files();
+    public static List<Path> files(Path outputFolder) {
+        return new OverridesFolder(outputFolder, remark -> {}).files();
     }
 
     public List<String> exercises() {
@@ -101,7 +105,7 @@ public final class Overrides {
     }
 
     private Optional<Mark> mark(Line line) {
-        return memory.basis(line.digest()).map(basis -> new Mark(line.points(), line.comment(), basis));
+        return snapshots.snapshot(line.digest()).map(snapshot -> new Mark(line.points(), line.comment(), snapshot));
     }
 
     /**
@@ -112,7 +116,7 @@ public final class Overrides {
     public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
         MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
         Optional<Line> line = line(unmarked);
-        line.filter(each -> !each.isEmpty()).ifPresent(each -> memory.addHandwritten(each, unmarked.basis()));
+        line.filter(each -> !each.isEmpty()).ifPresent(each -> snapshots.addHandwritten(each, unmarked.snapshot()));
         return new MarkedWork(byGrader, latest, line.flatMap(this::mark));
     }
 
@@ -129,7 +133,7 @@ public final class Overrides {
      */
     public boolean mayRescale(MarkedWork work) {
         return line(work).filter(line -> line.points().isPresent()).stream()
-                .allMatch(line -> line.file().endsWith(FILE) && !memory.isMaximumAssumed(line));
+                .allMatch(line -> line.file().endsWith(FILE) && !snapshots.isMaximumAssumed(line));
     }
 
     private Optional<Line> line(MarkedWork work) {

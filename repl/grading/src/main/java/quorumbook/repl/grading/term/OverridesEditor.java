@@ -24,7 +24,7 @@ import quorumbook.repl.grading.table.TableEditor;
 import quorumbook.repl.grading.term.OverridesFile.Line;
 
 /** Writes marks into {@code overrides.csv}, which a person may edit at the same time. Teaching assistants' files are only read. */
-public record OverridesEditor(Path out, Store store, People people, Collection<String> known) {
+public record OverridesEditor(Path outputFolder, Store store, People people, Collection<String> knownExercises) {
     private static final int MAX_BYTES = DecodedText.MAX_FILE_BYTES;
 
     /** No maximum is checked here, because each mark was checked against its own maximum when it was typed or read. */
@@ -49,45 +49,45 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
      * @throws IllegalArgumentException for a conflict or a mistake in a file
      */
     public void apply(List<Change> changes, FilesVersion version) throws IOException {
-        MarkMemory memory = MarkMemory.in(out);
-        Path file = out.resolve(Overrides.FILE);
-        OverridesFile reader = reader(file, memory);
+        MarkSnapshotStore snapshots = MarkSnapshotStore.in(outputFolder);
+        Path file = outputFolder.resolve(Overrides.FILE);
+        OverridesFile reader = reader(file, snapshots);
         String stored = Files.exists(file) ? DecodedText.read(file).text() : "";
         String text = stored.isBlank() ? String.join(",", OverridesFile.HEADER) : stored;
         Table<String> table = table(file, text, reader);
-        List<Line> ofAssistants = Overrides.files(out).stream()
+        List<Line> assistantLines = Overrides.files(outputFolder).stream()
                 .filter(each -> !each.equals(file))
-                .flatMap(each -> reader(each, memory).read().stream())
+                .flatMap(each -> reader(each, snapshots).read().stream())
                 .toList();
-        Map<List<String>, List<Line>> before = byKey(reader.lines(table), ofAssistants);
+        Map<List<String>, List<Line>> before = byKey(reader.lines(table), assistantLines);
         TableEditor<String> editor = new TableEditor<>(table, text);
         changes.forEach(change -> edit(change, before.getOrDefault(change.key(), List.of()), table, editor));
 
         // Parsing the edited text ensures that the next run accepts the file.
-        Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), ofAssistants);
+        Map<List<String>, List<Line>> after = byKey(reader.lines(table(file, editor.text(), reader)), assistantLines);
         for (Change change : changes) {
             // Otherwise, an empty line added later would get this snapshot and confirm the grader's points.
             before.getOrDefault(change.key(), List.of()).stream()
                     .filter(Line::isEmpty)
-                    .forEach(memory::forget);
+                    .forEach(snapshots::forget);
             for (Line line : after.getOrDefault(change.key(), List.of())) {
-                memory.forget(line);
-                change.mark().ifPresent(mark -> memory.add(line, mark.basis()));
+                snapshots.forget(line);
+                change.mark().ifPresent(mark -> snapshots.add(line, mark.basis()));
             }
         }
-        if (!version.equals(FilesVersion.of(Overrides.files(out)))) {
+        if (!version.equals(FilesVersion.of(Overrides.files(outputFolder)))) {
             throw new IllegalArgumentException(
                     Message.of("Another program has just changed the overrides. Try again."));
         }
         // Save the snapshots first, so that a crash between the two writes leaves no line without its snapshot.
-        memory.save(store);
+        snapshots.save(store);
         if (!after.equals(before)) {
             store.save(Overrides.FILE, editor.text());
         }
     }
 
-    private static Map<List<String>, List<Line>> byKey(List<Line> own, List<Line> ofAssistants) {
-        return Stream.concat(own.stream(), ofAssistants.stream()).collect(Collectors.groupingBy(Line::key));
+    private static Map<List<String>, List<Line>> byKey(List<Line> teacherLines, List<Line> assistantLines) {
+        return Stream.concat(teacherLines.stream(), assistantLines.stream()).collect(Collectors.groupingBy(Line::key));
     }
 
     private void edit(Change change, List<Line> lines, Table<String> table, TableEditor<String> editor) {
@@ -124,13 +124,13 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         person.student().ifPresent(each -> names.addAll(List.of(each.login(), each.number(), person.name())));
         names.add(person.key());
         return names.stream()
-                .filter(name -> !name.isEmpty() && fitsOnly(name, person))
+                .filter(name -> !name.isEmpty() && identifiesOnly(name, person))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         Message.of("Several students are called {0}. Give each an id in the roster.", person.name())));
     }
 
-    private boolean fitsOnly(String name, Person person) {
+    private boolean identifiesOnly(String name, Person person) {
         try {
             return people.find(name, Overrides.FILE).equals(Optional.of(person));
         } catch (IllegalArgumentException ambiguous) {
@@ -147,7 +147,7 @@ public record OverridesEditor(Path out, Store store, People people, Collection<S
         return Table.of(file, bytes, MAX_BYTES, reader, remark -> {});
     }
 
-    private OverridesFile reader(Path file, MarkMemory memory) {
-        return new OverridesFile(file, people, known, exercise -> NO_MAXIMUM, memory, remark -> {});
+    private OverridesFile reader(Path file, MarkSnapshotStore snapshots) {
+        return new OverridesFile(file, people, knownExercises, exercise -> NO_MAXIMUM, snapshots, remark -> {});
     }
 }

@@ -37,9 +37,9 @@ final class OverridesFile implements Layout<String> {
 
     private final Path file;
     private final People people;
-    private final Collection<String> known;
+    private final Collection<String> knownExercises;
     private final Function<String, BigDecimal> maxOfExercise;
-    private final MarkMemory memory;
+    private final MarkSnapshotStore snapshots;
     private final Consumer<String> remarks;
 
     /**
@@ -76,16 +76,16 @@ final class OverridesFile implements Layout<String> {
     OverridesFile(
             Path file,
             People people,
-            Collection<String> known,
+            Collection<String> knownExercises,
             Function<String, BigDecimal> maxOfExercise,
-            MarkMemory memory,
+            MarkSnapshotStore snapshots,
             Consumer<String> remarks) {
         this.remarks = remarks;
         this.file = file;
         this.people = people;
-        this.known = known;
+        this.knownExercises = knownExercises;
         this.maxOfExercise = maxOfExercise;
-        this.memory = memory;
+        this.snapshots = snapshots;
     }
 
     @Override
@@ -104,7 +104,7 @@ final class OverridesFile implements Layout<String> {
     @Override
     public boolean isData(Map<String, String> cells) {
         return !cells.getOrDefault("student", "").isEmpty()
-                && !ExerciseName.matches(cells.getOrDefault("exercise", ""), known)
+                && !ExerciseName.matches(cells.getOrDefault("exercise", ""), knownExercises)
                         .isEmpty();
     }
 
@@ -116,7 +116,7 @@ final class OverridesFile implements Layout<String> {
         boolean isProse = !parts.get(0).isEmpty()
                 && parts.stream()
                         .noneMatch(part -> part.matches("(?s)\\d.*")
-                                || !ExerciseName.matches(part, known).isEmpty());
+                                || !ExerciseName.matches(part, knownExercises).isEmpty());
         if (columns.getOrDefault("comment", -1) != last || !separator.matches("[,;]") || !isProse) {
             return row;
         }
@@ -155,7 +155,7 @@ final class OverridesFile implements Layout<String> {
                 .filter(each -> !table.columns().containsKey(each))
                 .toList();
         if (!missing.isEmpty() && !(table.header().isEmpty() && table.rows().isEmpty())) {
-            throw refused(
+            throw errorAt(
                     file + ":1",
                     "the header lacks %s. Write %s into the first line."
                             .formatted(String.join(", ", missing), String.join(",", HEADER)));
@@ -177,9 +177,9 @@ final class OverridesFile implements Layout<String> {
         Map<String, String> cells = table.cells(row);
         String student = unescaped(cells.getOrDefault("student", ""));
         if (student.isEmpty()) {
-            throw refused(where, "the cell for the student is empty. Name the student in each line.");
+            throw errorAt(where, "the cell for the student is empty. Name the student in each line.");
         }
-        String exercise = ExerciseName.resolve(cells.getOrDefault("exercise", ""), known, where);
+        String exercise = ExerciseName.resolve(cells.getOrDefault("exercise", ""), knownExercises, where);
         String pointsCell = cells.getOrDefault("points", "");
         String comment = comment(unescaped(cells.getOrDefault("comment", "")), where);
         String digest = Sha256.of(String.join(
@@ -189,20 +189,22 @@ final class OverridesFile implements Layout<String> {
                 number(pointsCell).map(Score::plain).orElse(""),
                 comment.replaceAll("\\s+", " ")));
         // Use the maximum at the time of marking, so a mark stays valid and can be rescaled if the maximum drops.
-        BigDecimal max = memory.basis(digest)
-                .map(Basis::max)
+        BigDecimal max = snapshots
+                .snapshot(digest)
+                .map(MarkedWorkSnapshot::max)
                 .filter(any -> number(pointsCell).isPresent())
                 .orElse(maxOfExercise.apply(exercise));
         Optional<BigDecimal> points = points(pointsCell, exercise, max, where);
         warnOfDecimalComma(table, row);
         return people.find(student, where)
-                .or(() -> formerlyCalled(student, digest, where))
+                .or(() -> findByFormerName(student, digest, where))
                 .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
     }
 
     /** Finds the student of a line whose unknown name matched in an earlier run. The student was then renamed, or has left the class. */
-    private Optional<Person> formerlyCalled(String student, String digest, String where) {
-        String key = memory.learner(digest)
+    private Optional<Person> findByFormerName(String student, String digest, String where) {
+        String key = snapshots
+                .learner(digest)
                 .orElseThrow(() -> new IllegalArgumentException(People.notFoundMessage(student, where)));
         Optional<Person> person = people.owner(key)
                 .or(() -> people.all().stream()
@@ -231,7 +233,7 @@ final class OverridesFile implements Layout<String> {
     static Optional<BigDecimal> points(String cell, String exercise, BigDecimal max, String where) {
         Optional<BigDecimal> points = number(cell).filter(number -> number.compareTo(max) <= 0);
         if (points.isEmpty() && !cell.isEmpty()) {
-            throw refused(
+            throw errorAt(
                     where,
                     "'%s' cannot be the points of %s. Write a number from 0 to %s with at most two decimals."
                             .formatted(cell, exercise, Score.plain(max)));
@@ -250,15 +252,15 @@ final class OverridesFile implements Layout<String> {
 
     static String comment(String cell, String where) {
         if (cell.matches("\\d{1,2}")) {
-            throw refused(where, "the comment is a number. Write the points with a decimal point, as in 7.5.");
+            throw errorAt(where, "the comment is a number. Write the points with a decimal point, as in 7.5.");
         }
         if (cell.length() > LONGEST_COMMENT) {
-            throw refused(where, "the comment has more than %d characters. Shorten it.".formatted(LONGEST_COMMENT));
+            throw errorAt(where, "the comment has more than %d characters. Shorten it.".formatted(LONGEST_COMMENT));
         }
         return cell.lines().map(line -> line.replaceAll("\\s+", " ").strip()).collect(Collectors.joining("\n"));
     }
 
-    private static IllegalArgumentException refused(String where, String why) {
+    private static IllegalArgumentException errorAt(String where, String why) {
         return new IllegalArgumentException(where + ": " + why);
     }
 }

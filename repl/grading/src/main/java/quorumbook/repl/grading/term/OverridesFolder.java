@@ -16,7 +16,7 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
 
 /** The files of overrides (manually set points) in a grades folder: the teacher's, and assistants' such as {@code overrides-kim.xlsx}. */
 record OverridesFolder(Path folder, Consumer<String> remarks) {
-    static final String SEEN = "overrides-seen.json";
+    static final String SNAPSHOTS_FILE = "overrides-seen.json";
 
     /** Excludes hidden files and Excel's lock files. */
     private static final Pattern NAME = Pattern.compile("(?![.~]).*override.*");
@@ -28,12 +28,12 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
     Map<List<String>, Line> read(Function<Path, OverridesFile> reader) {
         Map<List<String>, Line> lines = new LinkedHashMap<>();
         for (Path file : files()) {
-            List<Line> own = reader.apply(file).read();
+            List<Line> fileLines = reader.apply(file).read();
             int before = lines.size();
-            own.forEach(line -> lines.merge(line.key(), line, OverridesFolder::requireSame));
+            fileLines.forEach(line -> lines.merge(line.key(), line, OverridesFolder::requireSame));
             if (!file.endsWith(Overrides.FILE)) {
                 remarks.accept("%s: %d of its %d lines count. The class report names the line of each override."
-                        .formatted(file, lines.size() - before, own.size()));
+                        .formatted(file, lines.size() - before, fileLines.size()));
             }
         }
         return lines;
@@ -56,7 +56,7 @@ record OverridesFolder(Path folder, Consumer<String> remarks) {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries()) {
             String name = String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
-            if (name.equals(SEEN) || !NAME.matcher(name).matches()) {
+            if (name.equals(SNAPSHOTS_FILE) || !NAME.matcher(name).matches()) {
                 continue;
             }
             if (TABLE.matcher(name).matches()) {

@@ -18,8 +18,8 @@ public record StateFile<T>(String name, Class<T> type) {
             .build();
 
     /** Reads the file; empty if it does not exist. Throws {@link IllegalArgumentException} if it exists but cannot be read. */
-    public Optional<T> read(Path out) {
-        Path file = out.resolve(name);
+    public Optional<T> read(Path gradesFolder) {
+        Path file = gradesFolder.resolve(name);
         try {
             if (!Files.exists(file)) {
                 return Optional.empty();

@@ -25,34 +25,34 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
     }
 
     /**
-     * @param known the ids of the course's exercises
+     * @param knownExercises the ids of the course's exercises
      * @throws IllegalArgumentException with the file, the line and what to do
      */
-    public static Term read(Path file, Collection<String> known) {
-        return new TermFile(known).read(file);
+    public static Term read(Path file, Collection<String> knownExercises) {
+        return new TermFile(knownExercises).read(file);
     }
 
     /** The term's remarks, plus a remark that lists the given extensions, if any, as matching no student. */
-    public List<String> remarksWith(List<Assignment.Extension> unused) {
-        String names = unused.stream()
+    public List<String> remarksWith(List<Assignment.Extension> unmatchedExtensions) {
+        String names = unmatchedExtensions.stream()
                 .map(each -> "'%s' (%s)".formatted(each.student(), each.where()))
                 .collect(Collectors.joining(", "));
         String remark =
                 "--term: These extensions name nobody in this class, and are not applied: %s. That is right for students of another section; otherwise correct the name or id."
                         .formatted(names);
-        return unused.isEmpty()
+        return unmatchedExtensions.isEmpty()
                 ? remarks
                 : Stream.concat(remarks.stream(), Stream.of(remark)).toList();
     }
 
-    public Optional<Assignment> with(String exercise) {
+    public Optional<Assignment> findByExercise(String exercise) {
         return assignments.stream()
                 .filter(each -> each.exercises().contains(exercise))
                 .findFirst();
     }
 
     /** The assignments that contain any of these exercises. */
-    public List<Assignment> with(Collection<String> exercises) {
+    public List<Assignment> findByExercise(Collection<String> exercises) {
         return assignments.stream()
                 .filter(each -> !Collections.disjoint(each.exercises(), exercises))
                 .toList();
@@ -60,11 +60,11 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
 
     /** The next assignment that is due, or the last one if all are past. */
     public Optional<Assignment> current(Instant now) {
-        return begun(now).stream().reduce((earlier, later) -> later);
+        return pastAndCurrent(now).stream().reduce((earlier, later) -> later);
     }
 
     /** The assignments whose due time has passed, and the next one. */
-    public List<Assignment> begun(Instant now) {
+    public List<Assignment> pastAndCurrent(Instant now) {
         long past = assignments.stream()
                 .filter(each -> each.due().toInstant().isBefore(now))
                 .count();

@@ -24,12 +24,12 @@ final class TermFile {
     private static final Pattern LATE = Pattern.compile("(?i)(100|\\d\\d?) *%( +(?:per|a) +day)?");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}]\\P{C}{0,59}");
 
-    private final Collection<String> known;
+    private final Collection<String> knownExercises;
     private final Set<String> names = new HashSet<>();
-    private final Set<String> assigned = new HashSet<>();
+    private final Set<String> assignedExercises = new HashSet<>();
 
-    TermFile(Collection<String> known) {
-        this.known = known;
+    TermFile(Collection<String> knownExercises) {
+        this.knownExercises = knownExercises;
     }
 
     Term read(Path file) {
@@ -93,8 +93,8 @@ final class TermFile {
     }
 
     private String exercise(YamlValue value) {
-        String id = ExerciseName.resolve(value.text(), known, value.location());
-        if (!assigned.add(id)) {
+        String id = ExerciseName.resolve(value.text(), knownExercises, value.location());
+        if (!assignedExercises.add(id)) {
             throw value.error(id + " is assigned twice; keep it in one assignment");
         }
         return id;

@@ -17,11 +17,11 @@ import quorumbook.repl.grading.term.OverridesFile.Line;
  * overrides files of teaching assistants. An entry is retained when its line is deleted, because the line returns if a spreadsheet program
  * saves an older copy.
  */
-final class MarkMemory {
-    private static final StateFile<Content> FILE = new StateFile<>(OverridesFolder.SEEN, Content.class);
+final class MarkSnapshotStore {
+    private static final StateFile<Content> FILE = new StateFile<>(OverridesFolder.SNAPSHOTS_FILE, Content.class);
 
     private final Map<String, List<String>> submissions = new TreeMap<>();
-    private final Map<String, SeenPoints> points = new TreeMap<>();
+    private final Map<String, PointsWhenMarked> points = new TreeMap<>();
     private final Map<String, String> learners = new TreeMap<>();
     private final Map<String, BigDecimal> maxima = new TreeMap<>();
     private final Map<String, BigDecimal> assumedMaxima = new TreeMap<>();
@@ -30,28 +30,29 @@ final class MarkMemory {
     /** The file's content. The optional components are missing in files of versions up to 1.9.0. */
     record Content(
             Map<String, List<String>> submissions,
-            Optional<Map<String, SeenPoints>> points,
+            Optional<Map<String, PointsWhenMarked>> points,
             Optional<Map<String, String>> learners,
             Optional<Map<String, BigDecimal>> maxima,
             Optional<Map<String, BigDecimal>> assumedMaxima) {}
 
-    record SeenPoints(BigDecimal max, Optional<BigDecimal> byGrader) {}
+    record PointsWhenMarked(BigDecimal max, Optional<BigDecimal> byGrader) {}
 
-    static MarkMemory in(Path out) {
-        MarkMemory memory = new MarkMemory();
-        FILE.read(out).ifPresent(stored -> {
-            memory.submissions.putAll(stored.submissions());
-            stored.points().ifPresent(memory.points::putAll);
-            stored.learners().ifPresent(memory.learners::putAll);
-            stored.maxima().ifPresent(memory.maxima::putAll);
-            stored.assumedMaxima().ifPresent(memory.assumedMaxima::putAll);
+    static MarkSnapshotStore in(Path outputFolder) {
+        MarkSnapshotStore snapshots = new MarkSnapshotStore();
+        FILE.read(outputFolder).ifPresent(stored -> {
+            snapshots.submissions.putAll(stored.submissions());
+            stored.points().ifPresent(snapshots.points::putAll);
+            stored.learners().ifPresent(snapshots.learners::putAll);
+            stored.maxima().ifPresent(snapshots.maxima::putAll);
+            stored.assumedMaxima().ifPresent(snapshots.assumedMaxima::putAll);
         });
-        return memory;
+        return snapshots;
     }
 
-    Optional<Basis> basis(String digest) {
+    Optional<MarkedWorkSnapshot> snapshot(String digest) {
         return Optional.ofNullable(points.get(digest))
-                .map(seen -> new Basis(submissions.getOrDefault(digest, List.of()), seen.max(), seen.byGrader()));
+                .map(whenMarked -> new MarkedWorkSnapshot(
+                        submissions.getOrDefault(digest, List.of()), whenMarked.max(), whenMarked.byGrader()));
     }
 
     /** The {@code Person.key} that the line's student had when the line was recorded. */
@@ -64,16 +65,16 @@ final class MarkMemory {
     }
 
     /** Records the submissions that the line refers to, unless they are recorded already. */
-    void addSubmissions(Line line, Supplier<List<String>> seen) {
-        submissions.computeIfAbsent(line.digest(), any -> seen.get());
+    void addSubmissions(Line line, Supplier<List<String>> whenMarked) {
+        submissions.computeIfAbsent(line.digest(), any -> whenMarked.get());
         learners.put(line.digest(), line.person().key());
         isUnsaved = true;
     }
 
     /** Records the snapshot of the work that the line marks, unless the line already has a snapshot. */
-    void add(Line line, Basis basis) {
-        if (points.putIfAbsent(line.digest(), new SeenPoints(basis.max(), basis.byGrader())) == null) {
-            addSubmissions(line, basis::submissions);
+    void add(Line line, MarkedWorkSnapshot snapshot) {
+        if (points.putIfAbsent(line.digest(), new PointsWhenMarked(snapshot.max(), snapshot.byGrader())) == null) {
+            addSubmissions(line, snapshot::submissions);
         }
     }
 
@@ -81,27 +82,27 @@ final class MarkMemory {
      * Records a manually written line. Its points are assumed to be out of the maximum that the last report showed. If the line has no
      * points, or they exceed that maximum, the current maximum is used.
      */
-    void addHandwritten(Line line, Basis now) {
-        BigDecimal shown = maxima.getOrDefault(line.exercise(), now.max());
-        boolean fitsShown =
-                line.points().filter(set -> set.compareTo(shown) <= 0).isPresent();
-        boolean fitsTwoMaxima = fitsShown && shown.compareTo(now.max()) != 0;
-        if (fitsTwoMaxima && !points.containsKey(line.digest())) {
-            assumedMaxima.put(line.digest(), shown);
+    void addHandwritten(Line line, MarkedWorkSnapshot current) {
+        BigDecimal reportedMax = maxima.getOrDefault(line.exercise(), current.max());
+        boolean isWithinReportedMax =
+                line.points().filter(set -> set.compareTo(reportedMax) <= 0).isPresent();
+        boolean isMaximumAmbiguous = isWithinReportedMax && reportedMax.compareTo(current.max()) != 0;
+        if (isMaximumAmbiguous && !points.containsKey(line.digest())) {
+            assumedMaxima.put(line.digest(), reportedMax);
         }
-        add(line, fitsShown ? now.scaledTo(shown) : now);
+        add(line, isWithinReportedMax ? current.scaledTo(reportedMax) : current);
     }
 
     /** Whether the line first appeared just when the exercise's maximum changed, so its points may be meant for either maximum. */
     boolean isMaximumAssumed(Line line) {
         BigDecimal assumed = assumedMaxima.get(line.digest());
         return assumed != null
-                && basis(line.digest())
-                        .filter(basis -> basis.max().compareTo(assumed) == 0)
+                && snapshot(line.digest())
+                        .filter(snapshot -> snapshot.max().compareTo(assumed) == 0)
                         .isPresent();
     }
 
-    void setShownMaximum(String exercise, BigDecimal max) {
+    void setReportedMaximum(String exercise, BigDecimal max) {
         BigDecimal before = maxima.put(exercise, max);
         isUnsaved |= before == null || before.compareTo(max) != 0;
     }

@@ -14,48 +14,50 @@ import quorumbook.repl.grading.rubric.Score;
  * @param submissions the SHA-256 of the learner's latest text from each source of submissions, such as a workbook
  * @param byGrader the grader's points after the late rule; empty while the grader cannot decide them
  */
-public record Basis(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {
+public record MarkedWorkSnapshot(List<String> submissions, BigDecimal max, Optional<BigDecimal> byGrader) {
     /** The tolerance, in points, for comparing scores with different maxima. It is needed because each check's points are rounded. */
-    private static final BigDecimal ROUNDING = new BigDecimal("0.05");
+    private static final BigDecimal ROUNDING_TOLERANCE = new BigDecimal("0.05");
 
-    List<Sentence> changesTo(Basis now) {
+    List<Sentence> changesTo(MarkedWorkSnapshot current) {
         List<Sentence> changes = new ArrayList<>();
-        if (!submissions.containsAll(now.submissions)) {
+        if (!submissions.containsAll(current.submissions)) {
             changes.add(Sentence.of("The submission has changed since the teacher looked at it."));
         }
-        if (!hasMaxOf(now)) {
+        if (!hasSameMaxAs(current)) {
             changes.add(Sentence.of(
                     "The maximum has changed from {0} to {1} points since the teacher marked this.",
-                    Score.plain(max), Score.plain(now.max)));
+                    Score.plain(max), Score.plain(current.max)));
         }
-        if (!hasShareOf(now)) {
+        if (!hasSameFractionAs(current)) {
             changes.add(Sentence.of(
                     "The grader's points have changed from {0} to {1} since the teacher marked this.",
-                    pointsText(), now.pointsText()));
+                    pointsText(), current.pointsText()));
         }
         return changes;
     }
 
-    boolean hasMaxOf(Basis other) {
+    boolean hasSameMaxAs(MarkedWorkSnapshot other) {
         return max.compareTo(other.max) == 0;
     }
 
-    private boolean hasShareOf(Basis other) {
+    private boolean hasSameFractionAs(MarkedWorkSnapshot other) {
         if (byGrader.isEmpty() || other.byGrader.isEmpty()) {
             return byGrader.equals(other.byGrader);
         }
         BigDecimal smaller = max.min(other.max);
         BigDecimal difference = scaled(byGrader.get(), smaller).subtract(other.scaled(other.byGrader.get(), smaller));
-        return difference.abs().compareTo(hasMaxOf(other) ? BigDecimal.ZERO : ROUNDING) <= 0;
+        return difference.abs().compareTo(hasSameMaxAs(other) ? BigDecimal.ZERO : ROUNDING_TOLERANCE) <= 0;
     }
 
-    /** Converts this snapshot to the maximum points of {@code now}. Any other change is still reported by {@link #changesTo}. */
-    Basis rescaledTo(Basis now) {
-        return hasShareOf(now) ? new Basis(submissions, now.max, now.byGrader) : scaledTo(now.max);
+    /** Converts this snapshot to the maximum points of {@code current}. Any other change is still reported by {@link #changesTo}. */
+    MarkedWorkSnapshot rescaledTo(MarkedWorkSnapshot current) {
+        return hasSameFractionAs(current)
+                ? new MarkedWorkSnapshot(submissions, current.max, current.byGrader)
+                : scaledTo(current.max);
     }
 
-    Basis scaledTo(BigDecimal otherMax) {
-        return new Basis(submissions, otherMax, byGrader.map(each -> scaled(each, otherMax)));
+    MarkedWorkSnapshot scaledTo(BigDecimal otherMax) {
+        return new MarkedWorkSnapshot(submissions, otherMax, byGrader.map(each -> scaled(each, otherMax)));
     }
 
     BigDecimal scaled(BigDecimal points, BigDecimal otherMax) {
