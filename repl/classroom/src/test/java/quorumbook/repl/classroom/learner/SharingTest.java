@@ -20,8 +20,8 @@ class SharingTest {
                 List.of(new SharedProgram.CompileError(1, "semicolon expected", "")),
                 Optional.empty());
         try (LocalClass teacher = new LocalClass(folder)) {
-            Outcome outcome =
-                    new Sharing(new HelpRequest("", List.of(), Optional.of(program))).send(teacher.join("Ana"), false);
+            Outcome outcome = new HelpRequestSender(new HelpRequest("", List.of(), Optional.of(program)))
+                    .send(teacher.join("Ana"), false);
 
             assertThat(teacher.html()).contains("int myValue\n// 1: semicolon expected");
             assertThat(outcome.page().toString()).contains("an earlier version");

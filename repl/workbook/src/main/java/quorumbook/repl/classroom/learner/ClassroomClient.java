@@ -106,8 +106,9 @@ public final class ClassroomClient {
     }
 
     /** Starts a long poll for the messages after that id. */
-    public Poll poll(int after) {
-        return new Poll(send("GET", Endpoints.INBOX + "?after=" + after, token, EMPTY, Limits.LONG_POLL.plus(TIMEOUT)));
+    public Poll poll(int lastMessageId) {
+        return new Poll(
+                send("GET", Endpoints.INBOX + "?after=" + lastMessageId, token, EMPTY, Limits.LONG_POLL.plus(TIMEOUT)));
     }
 
     /** A request for messages that is under way. */

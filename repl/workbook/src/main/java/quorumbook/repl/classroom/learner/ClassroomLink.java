@@ -39,7 +39,7 @@ public final class ClassroomLink implements AutoCloseable {
     private final MembershipFile file;
     private final Screen screen;
     private final Predicate<String> hasExercise;
-    private Optional<Connection> latest = Optional.empty();
+    private Optional<Connection> latestConnection = Optional.empty();
     private boolean resumed;
 
     /**
@@ -68,16 +68,17 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public boolean isInClass() {
-        return active().isPresent();
+        return activeConnection().isPresent();
     }
 
     public boolean isConnected() {
-        return active().filter(Connection::isConnected).isPresent();
+        return activeConnection().filter(Connection::isConnected).isPresent();
     }
 
     /** Describes the learner's class and the state of the connection. */
     public String status() {
-        return active().map(connection -> Texts.of(
+        return activeConnection()
+                .map(connection -> Texts.of(
                         "You are in the class at {0} as {1}. {2}",
                         connection.address(),
                         connection.membership().name(),
@@ -92,7 +93,7 @@ public final class ClassroomLink implements AutoCloseable {
         CompletableFuture<Outcome> joined;
         Connection connection;
         synchronized (this) {
-            active().ifPresent(current -> replace(current, invitation, name));
+            activeConnection().ifPresent(current -> replace(current, invitation, name));
             Membership membership = file.all().stream()
                     .filter(each -> each.matches(invitation, name))
                     .findFirst()
@@ -108,7 +109,7 @@ public final class ClassroomLink implements AutoCloseable {
                             Optional.empty(),
                             Optional.empty()));
             joined = connect(file.update(membership, each -> each.joiningAt(invitation)));
-            connection = latest.orElseThrow();
+            connection = latestConnection.orElseThrow();
         }
         return await(connection, joined, "Joining continues in the background, until you /leave.");
     }
@@ -118,13 +119,13 @@ public final class ClassroomLink implements AutoCloseable {
             current.stop();
         } else {
             CompletableFuture<Outcome> unused = current.leave();
-            screen.show(left(current).page());
+            screen.show(leaveOutcome(current).page());
         }
     }
 
     private CompletableFuture<Outcome> connect(Membership membership) {
-        Connection connection = new Connection(membership, file, progress, screen, hasExercise, latest);
-        latest = Optional.of(connection);
+        Connection connection = new Connection(membership, file, progress, screen, hasExercise, latestConnection);
+        latestConnection = Optional.of(connection);
         if (!membership.outbox().isEmpty()) {
             showWhenDone(connection.handIn(Map.of(), Set.of()));
         }
@@ -132,7 +133,7 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public Outcome leave() throws InterruptedException {
-        Optional<Connection> connection = active();
+        Optional<Connection> connection = activeConnection();
         if (connection.isEmpty()) {
             return Outcome.refused("You are not in a class. /exit ends Quorumbook.");
         }
@@ -142,10 +143,10 @@ public final class ClassroomLink implements AutoCloseable {
             // Wait, so that the teacher's server is notified even if /exit follows.
             Eventually.holds(waitTime(), notified::isDone);
         }
-        return left(connection.get());
+        return leaveOutcome(connection.get());
     }
 
-    private static Outcome left(Connection connection) {
+    private static Outcome leaveOutcome(Connection connection) {
         Outcome left = Outcome.done(Texts.of(
                 "You have left the class at {0}. Nothing more is shared with it; your teacher keeps what was sent.",
                 connection.address()));
@@ -158,21 +159,21 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public Outcome raiseHand(HelpRequest request) throws InterruptedException {
-        Sharing sharing = new Sharing(request);
-        Connection connection = required();
+        HelpRequestSender sender = new HelpRequestSender(request);
+        Connection connection = requireConnection();
         return await(
                 connection,
-                connection.raiseHand(sharing),
-                Texts.of("{0}{1}", "Your hand is raised as soon as it answers.", sharing.description()));
+                connection.raiseHand(sender),
+                Texts.of("{0}{1}", "Your hand is raised as soon as it answers.", sender.description()));
     }
 
     public Outcome lowerHand() throws InterruptedException {
-        Connection connection = required();
+        Connection connection = requireConnection();
         return await(connection, connection.lowerHand(), "Your hand is lowered as soon as it answers.");
     }
 
     public Outcome feedback() throws InterruptedException {
-        Connection connection = required();
+        Connection connection = requireConnection();
         return await(connection, connection.feedback(), "Your feedback is shown as soon as it answers.");
     }
 
@@ -181,7 +182,7 @@ public final class ClassroomLink implements AutoCloseable {
      * updates {@link #hasStored}.
      */
     public List<DueDate> dueDates() throws InterruptedException {
-        Optional<Connection> connection = active();
+        Optional<Connection> connection = activeConnection();
         if (connection.filter(Connection::isConnected).isPresent()) {
             Eventually.holds(waitTime(), connection.get().refresh()::isDone);
         }
@@ -190,18 +191,18 @@ public final class ClassroomLink implements AutoCloseable {
 
     /** The due dates that the server sent last. Never blocks. */
     public List<DueDate> lastDueDates() {
-        return active().flatMap(each -> each.membership().dueDates()).orElse(List.of());
+        return activeConnection().flatMap(each -> each.membership().dueDates()).orElse(List.of());
     }
 
     /** Whether the server had stored this text at its last response. Empty if no stored text is known for the exercise. */
     public Optional<Boolean> hasStored(String exercise, String text) {
-        String unchecked = PromptVerdict.removedFrom(text);
+        String withoutVerdict = PromptVerdict.removedFrom(text);
         // Up to 1.9.0, the digest included Quorumbook's generated comment lines, so try such variants too.
         List<String> forms = List.of(
                 Submission.withoutGeneratedComments(text),
                 text,
-                unchecked,
-                unchecked + new PromptVerdict(false, List.of(), List.of()).line());
+                withoutVerdict,
+                withoutVerdict + new PromptVerdict(false, List.of(), List.of()).line());
         return Optional.ofNullable(storedDigests().get(exercise))
                 .map(digest -> forms.stream()
                         .flatMap(form ->
@@ -211,7 +212,7 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public boolean isQueued(String exercise) {
-        return required().membership().outbox().containsKey(exercise);
+        return requireConnection().membership().outbox().containsKey(exercise);
     }
 
     /** The exercises for which the server has stored a hand-in. Empty outside a class. */
@@ -220,7 +221,8 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private Map<String, String> storedDigests() {
-        return active().flatMap(own -> file.all().stream()
+        return activeConnection()
+                .flatMap(own -> file.all().stream()
                         .filter(each -> each.token().equals(own.membership().token()))
                         .findFirst())
                 .flatMap(Membership::stored)
@@ -229,7 +231,7 @@ public final class ClassroomLink implements AutoCloseable {
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */
     public boolean mayHaveHandedIn(String exercise) {
-        Connection connection = required();
+        Connection connection = requireConnection();
         if (storedExercises().contains(exercise) || isQueued(exercise)) {
             return true;
         }
@@ -244,24 +246,25 @@ public final class ClassroomLink implements AutoCloseable {
      * @param onlyIfNew the exercises that the server must refuse if it already has different work for them
      */
     public Outcome handIn(Map<String, String> submissions, Set<String> onlyIfNew) throws InterruptedException {
-        Connection connection = required();
+        Connection connection = requireConnection();
         return await(
                 connection,
                 connection.handIn(submissions, onlyIfNew),
                 "Your work is not handed in yet. It is sent as soon as the class answers, and you will see \"Handed in\".");
     }
 
-    private synchronized Optional<Connection> active() {
+    private synchronized Optional<Connection> activeConnection() {
         resume();
-        return latest.filter(Connection::isActive);
+        return latestConnection.filter(Connection::isActive);
     }
 
-    private Connection required() {
-        return active().orElseThrow(() -> new IllegalArgumentException(
-                "You are not in a class. Type /join INVITATION NAME with your teacher's invitation."));
+    private Connection requireConnection() {
+        return activeConnection()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "You are not in a class. Type /join INVITATION NAME with your teacher's invitation."));
     }
 
-    private Outcome await(Connection connection, CompletableFuture<Outcome> outcome, String meanwhile)
+    private Outcome await(Connection connection, CompletableFuture<Outcome> outcome, String pendingNotice)
             throws InterruptedException {
         try {
             Eventually.holds(
@@ -281,7 +284,7 @@ public final class ClassroomLink implements AutoCloseable {
             return Outcome.refused(Texts.of("{0} The request is not confirmed.", problem));
         }
         // Show the notice here: if it were returned, it could be printed after the request's final outcome.
-        screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", meanwhile))));
+        screen.show(Page.of(Span.warning(problem), Span.plain(Texts.of(" {0}", pendingNotice))));
         showWhenDone(outcome);
         return new Outcome(true, Page.empty());
     }
@@ -298,7 +301,7 @@ public final class ClassroomLink implements AutoCloseable {
     @Override
     public synchronized void close() {
         resumed = true;
-        latest.filter(Connection::isActive).ifPresent(connection -> {
+        latestConnection.filter(Connection::isActive).ifPresent(connection -> {
             try {
                 Eventually.holds(waitTime(), () -> !connection.isConnected() || !connection.hasUnsent());
             } catch (InterruptedException e) {

@@ -41,8 +41,8 @@ final class Connection {
     private final Predicate<String> hasExercise;
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
     private final Semaphore wakeUp = new Semaphore(0);
-    private final CompletableFuture<Outcome> joined = new CompletableFuture<>();
-    private final CompletableFuture<Outcome> ended = new CompletableFuture<>();
+    private final CompletableFuture<Outcome> joinOutcome = new CompletableFuture<>();
+    private final CompletableFuture<Outcome> termination = new CompletableFuture<>();
     private final Thread thread;
 
     private volatile Membership membership;
@@ -83,7 +83,7 @@ final class Connection {
         this.hasExercise = hasExercise;
         Optional<CompletableFuture<Outcome>> previousEnd = previous.filter(
                         each -> each.membership.token().equals(membership.token()))
-                .map(each -> each.ended);
+                .map(each -> each.termination);
         this.thread = DaemonThreads.unstarted("quorumbook-classroom", () -> {
             previousEnd.ifPresent(CompletableFuture::join);
             run();
@@ -94,7 +94,7 @@ final class Connection {
     CompletableFuture<Outcome> start() {
         progress.onChange(wakeUp::release);
         thread.start();
-        return joined;
+        return joinOutcome;
     }
 
     Membership membership() {
@@ -128,8 +128,8 @@ final class Connection {
         return !jobs.isEmpty() || progress.hasUnsent() || !idle;
     }
 
-    CompletableFuture<Outcome> raiseHand(Sharing sharing) {
-        return queue(client -> sharing.send(client, showsPrograms));
+    CompletableFuture<Outcome> raiseHand(HelpRequestSender sender) {
+        return queue(client -> sender.send(client, showsPrograms));
     }
 
     CompletableFuture<Outcome> lowerHand() {
@@ -163,22 +163,22 @@ final class Connection {
     CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
         update(current -> current.withQueued(submissions, onlyIfNew));
         // Declared outside the request, so both lists keep their entries if it fails halfway and is retried.
-        List<String> stored = new ArrayList<>();
+        List<String> storedExercises = new ArrayList<>();
         List<Outcome> refusals = new ArrayList<>();
         return queue(client -> {
-            sendOutbox(client, stored, refusals);
-            Outcome summary = stored.isEmpty()
+            sendOutbox(client, storedExercises, refusals);
+            Outcome summary = storedExercises.isEmpty()
                     ? new Outcome(true, Page.empty())
                     : Outcome.done(Texts.of(
-                            stored.size() == 1
+                            storedExercises.size() == 1
                                     ? "Handed in: {0}. Your teacher's computer has stored it."
                                     : "Handed in: {0}. Your teacher's computer has stored them.",
-                            String.join(", ", stored)));
+                            String.join(", ", storedExercises)));
             return refusals.stream().reduce(summary, Outcome::and);
         });
     }
 
-    private void sendOutbox(ClassroomClient client, List<String> stored, List<Outcome> refusals)
+    private void sendOutbox(ClassroomClient client, List<String> storedExercises, List<Outcome> refusals)
             throws IOException, InterruptedException {
         // Reload the outbox. Another workbook may have sent or replaced a submission, and an older version must not
         // overwrite that.
@@ -191,7 +191,7 @@ final class Connection {
                 } else {
                     client.handInIfNew(each.getKey(), each.getValue());
                 }
-                stored.add(each.getKey());
+                storedExercises.add(each.getKey());
                 update(current -> current.withStored(each.getKey(), each.getValue()));
             } catch (RefusedException e) {
                 refusals.add(Outcome.refused(Texts.of("{0} is not handed in. {1}", each.getKey(), reasonIfFinal(e))));
@@ -211,7 +211,7 @@ final class Connection {
     synchronized CompletableFuture<Outcome> leave() {
         update(current -> current.withState(State.LEFT));
         stop();
-        return ended;
+        return termination;
     }
 
     /** Stops the thread and keeps the membership. */
@@ -251,7 +251,7 @@ final class Connection {
                     e, Unexpected.logged(e))));
         } finally {
             connected = false;
-            ended.complete(new Outcome(true, Page.empty()));
+            termination.complete(new Outcome(true, Page.empty()));
         }
     }
 
@@ -264,13 +264,13 @@ final class Connection {
                     giveUp(e.reason());
                     return;
                 }
-                disconnected(e.reason());
+                recordOutage(e.reason());
             } catch (IOException e) {
                 if (!PinnedTrust.isMismatch(e)) {
-                    disconnected(Texts.of("The class at {0} does not answer.", address()));
+                    recordOutage(Texts.of("The class at {0} does not answer.", address()));
                 } else if (membership.state() == State.JOINED) {
                     // On another network, another machine may have that address for a while.
-                    disconnected(Texts.of(
+                    recordOutage(Texts.of(
                             "The server at {0} is not the class that you joined, and is sent nothing.", address()));
                 } else {
                     giveUp(Texts.of(
@@ -297,9 +297,9 @@ final class Connection {
         progress.resendAll();
         idle = false;
         connected = true;
-        if (!joined.isDone()) {
+        if (!joinOutcome.isDone()) {
             problem = Optional.empty();
-            joined.complete(Greeting.of(welcome, joining, membership.name(), hasExercise));
+            joinOutcome.complete(Greeting.of(welcome, joining, membership.name(), hasExercise));
         }
         return welcome;
     }
@@ -311,7 +311,7 @@ final class Connection {
             while (true) {
                 checkNotStopped();
                 idle = false;
-                progress.lookForEdits();
+                progress.detectEdits();
                 Job job = jobs.peek();
                 if (poll.isDone()) {
                     show(poll.await());
@@ -322,7 +322,7 @@ final class Connection {
                 } else if (job != null) {
                     send(job, client);
                 } else {
-                    recovered();
+                    recordRecovery();
                     idle = true;
                     boolean unused = wakeUp.tryAcquire(EDIT_POLL_SECONDS, TimeUnit.SECONDS);
                 }
@@ -365,7 +365,7 @@ final class Connection {
     }
 
     /** Records a connection problem and reports it once. While the learner is still joining, the /join command reports it instead. */
-    private void disconnected(String reason) {
+    private void recordOutage(String reason) {
         connected = false;
         if (problem.isEmpty() && !stopped && membership.state() == State.JOINED) {
             screen.showEvent(Page.of(
@@ -376,7 +376,7 @@ final class Connection {
     }
 
     /** Clears the problem. Called only when everything is sent, because a server with a full disk accepts connections but no updates. */
-    private void recovered() {
+    private void recordRecovery() {
         if (problem.isPresent()) {
             screen.showEvent(Page.of(Span.faint("Connected to your class again.")));
         }
@@ -398,7 +398,7 @@ final class Connection {
     }
 
     private void report(Outcome failure) {
-        if (!joined.complete(failure)) {
+        if (!joinOutcome.complete(failure)) {
             screen.showEvent(failure.page());
         }
     }

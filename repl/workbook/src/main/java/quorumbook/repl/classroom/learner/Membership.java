@@ -84,12 +84,12 @@ record Membership(
                 invitation, name, token, state, lastMessage, other.outbox, handedIn, dueDates, stored, other.onlyIfNew);
     }
 
-    Membership withQueued(Map<String, String> submissions, Set<String> ifNew) {
+    Membership withQueued(Map<String, String> submissions, Set<String> onlyIfNewExercises) {
         Map<String, String> next = new HashMap<>(outbox);
         next.putAll(submissions);
         Set<String> conditional = new TreeSet<>(onlyIfNew.orElse(Set.of()));
         conditional.removeAll(submissions.keySet());
-        conditional.addAll(ifNew);
+        conditional.addAll(onlyIfNewExercises);
         return new Membership(
                         invitation,
                         name,

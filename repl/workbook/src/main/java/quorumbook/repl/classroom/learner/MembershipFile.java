@@ -20,8 +20,8 @@ import quorumbook.repl.page.Span;
 final class MembershipFile {
     private final Optional<Path> file;
     private final Screen screen;
-    private List<Membership> known = List.of();
-    private boolean failing;
+    private List<Membership> cachedMemberships = List.of();
+    private boolean hasIoFailure;
 
     MembershipFile(Optional<Path> file, Screen screen) {
         this.file = file;
@@ -42,13 +42,13 @@ final class MembershipFile {
     synchronized List<Membership> all() {
         try {
             // After a failed write the file is older than what is in memory.
-            if (!failing) {
-                known = stored().orElse(known);
+            if (!hasIoFailure) {
+                cachedMemberships = readStored().orElse(cachedMemberships);
             }
         } catch (IOException e) {
             warn(e);
         }
-        return known;
+        return cachedMemberships;
     }
 
     /**
@@ -57,46 +57,46 @@ final class MembershipFile {
      *
      * @return the changed membership, with the stored outbox
      */
-    synchronized Membership update(Membership own, UnaryOperator<Membership> change) {
-        Membership changed = change.apply(own);
-        known = with(known, changed);
+    synchronized Membership update(Membership membership, UnaryOperator<Membership> change) {
+        Membership changed = change.apply(membership);
+        cachedMemberships = withReplaced(cachedMemberships, changed);
         if (file.isEmpty()) {
             return changed;
         }
         try {
             FolderLock.runLocked(
                     Objects.requireNonNull(file.get().toAbsolutePath().getParent()), () -> {
-                        List<Membership> stored = stored().orElse(known);
+                        List<Membership> stored = readStored().orElse(cachedMemberships);
                         // After a failed write, ignore the stored entry, because it lacks earlier changes of this
                         // workbook.
-                        known = with(
+                        cachedMemberships = withReplaced(
                                 stored,
-                                find(stored, own)
-                                        .filter(any -> !failing)
+                                find(stored, membership)
+                                        .filter(any -> !hasIoFailure)
                                         .map(change)
                                         .orElse(changed));
-                        Json.writeFile(file.get(), new Content(known));
+                        Json.writeFile(file.get(), new Content(cachedMemberships));
                     });
-            failing = false;
+            hasIoFailure = false;
         } catch (IOException e) {
             warn(e);
         }
-        return changed.withOutboxOf(find(known, own).orElse(changed));
+        return changed.withOutboxOf(find(cachedMemberships, membership).orElse(changed));
     }
 
-    private static Optional<Membership> find(List<Membership> memberships, Membership like) {
+    private static Optional<Membership> find(List<Membership> memberships, Membership withSameToken) {
         return memberships.stream()
-                .filter(each -> each.token().equals(like.token()))
+                .filter(each -> each.token().equals(withSameToken.token()))
                 .findFirst();
     }
 
-    private Optional<List<Membership>> stored() throws IOException {
+    private Optional<List<Membership>> readStored() throws IOException {
         return file.isPresent() && Files.exists(file.get())
                 ? Optional.of(Json.readFile(file.get(), Content.class).classes())
                 : Optional.empty();
     }
 
-    private static List<Membership> with(List<Membership> memberships, Membership latest) {
+    private static List<Membership> withReplaced(List<Membership> memberships, Membership latest) {
         List<Membership> next = new ArrayList<>(memberships);
         next.removeIf(each -> each.token().equals(latest.token()));
         // Another workbook with the same membership may have handed in meanwhile.
@@ -106,12 +106,12 @@ final class MembershipFile {
     }
 
     private void warn(IOException e) {
-        if (!failing) {
+        if (!hasIoFailure) {
             screen.showEvent(Page.of(Span.warning(Texts.of(
                     "Your place in a class is not saved ({0}). You can take part until you exit. For later"
                             + " starts, free some disk space or delete that file.",
                     e.getMessage()))));
         }
-        failing = true;
+        hasIoFailure = true;
     }
 }

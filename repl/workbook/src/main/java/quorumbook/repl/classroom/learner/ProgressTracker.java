@@ -26,9 +26,9 @@ import quorumbook.repl.proof.MistakeDigest;
  */
 public final class ProgressTracker {
     private final Map<String, Entry> entries = new HashMap<>();
-    private final Set<String> unsent = new LinkedHashSet<>();
-    private String lesson = "";
-    private boolean changed;
+    private final Set<String> unsentExercises = new LinkedHashSet<>();
+    private String openLesson = "";
+    private boolean hasUnsentChanges;
     private Runnable listener = () -> {};
     private volatile Predicate<LessonId> isEdited = id -> false;
 
@@ -45,7 +45,7 @@ public final class ProgressTracker {
     }
 
     public void opened(LessonId id) {
-        change(id, entry -> lesson = id.toString());
+        change(id, entry -> openLesson = id.toString());
     }
 
     /** Records that the learner has typed a line of an attempt. Only the first line causes an update. */
@@ -62,7 +62,7 @@ public final class ProgressTracker {
     }
 
     /** Reads the program files to detect edits, because an external editor does not notify the workbook. Holds no lock while reading. */
-    void lookForEdits() {
+    void detectEdits() {
         notStarted().stream().filter(isEdited).forEach(this::typed);
     }
 
@@ -71,7 +71,7 @@ public final class ProgressTracker {
         return entries.entrySet().stream()
                 .filter(each -> !each.getValue().started)
                 .map(Map.Entry::getKey)
-                .filter(id -> id.equals(lesson) || unsent.contains(id))
+                .filter(id -> id.equals(openLesson) || unsentExercises.contains(id))
                 .map(LessonId::of)
                 .toList();
     }
@@ -121,8 +121,8 @@ public final class ProgressTracker {
 
     private synchronized void change(LessonId id, Consumer<Entry> change) {
         change.accept(entries.computeIfAbsent(id.toString(), key -> new Entry()));
-        unsent.add(id.toString());
-        changed = true;
+        unsentExercises.add(id.toString());
+        hasUnsentChanges = true;
         listener.run();
     }
 
@@ -133,12 +133,12 @@ public final class ProgressTracker {
 
     /** Marks all progress as unsent, because after a reconnect it is unknown which updates have arrived. */
     synchronized void resendAll() {
-        unsent.addAll(entries.keySet());
-        changed = true;
+        unsentExercises.addAll(entries.keySet());
+        hasUnsentChanges = true;
     }
 
     synchronized boolean hasUnsent() {
-        return changed;
+        return hasUnsentChanges;
     }
 
     /** Builds the next update, and marks its content as sent. The update has only exercises of the teacher's course. */
@@ -146,24 +146,24 @@ public final class ProgressTracker {
         Map<String, Entry> taken = new HashMap<>();
         String open;
         synchronized (this) {
-            unsent.retainAll(welcome.exercises());
-            unsent.stream()
+            unsentExercises.retainAll(welcome.exercises());
+            unsentExercises.stream()
                     .limit(Limits.EXERCISES_PER_UPDATE)
                     .forEach(id ->
                             taken.put(id, entries.getOrDefault(id, new Entry()).copy()));
-            unsent.removeAll(taken.keySet());
-            changed = !unsent.isEmpty();
-            open = lesson;
+            unsentExercises.removeAll(taken.keySet());
+            hasUnsentChanges = !unsentExercises.isEmpty();
+            open = openLesson;
         }
         List<ExerciseProgress> exercises = taken.entrySet().stream()
-                .map(each -> each.getValue().shared(each.getKey(), welcome))
+                .map(each -> each.getValue().toMessage(each.getKey(), welcome))
                 .toList();
         return new ProgressUpdate(open, first, exercises);
     }
 
     /** A report without its history, which may be large. */
     private record Verdicts(Verdict.Outcome outcome, List<Report.Judged> judged) {
-        CheckSummary shared(Welcome welcome) {
+        CheckSummary toMessage(Welcome welcome) {
             CheckSummary.Result result = switch (outcome) {
                 case PASS -> CheckSummary.Result.PASS;
                 case FAIL -> CheckSummary.Result.FAIL;
@@ -205,7 +205,7 @@ public final class ProgressTracker {
             return copy;
         }
 
-        ExerciseProgress shared(String exercise, Welcome welcome) {
+        ExerciseProgress toMessage(String exercise, Welcome welcome) {
             Map<String, String> answers = new HashMap<>();
             predictions.forEach((question, answer) -> answers.put(question, answer.text()));
             return new ExerciseProgress(
@@ -214,7 +214,7 @@ public final class ProgressTracker {
                     passed,
                     checks,
                     hints,
-                    compiles ? lastCheck.map(each -> each.shared(welcome)) : Optional.of(CheckSummary.NOT_COMPILED),
+                    compiles ? lastCheck.map(each -> each.toMessage(welcome)) : Optional.of(CheckSummary.NOT_COMPILED),
                     answers,
                     Optional.of(quizChoices).filter(chosen -> !chosen.isEmpty()));
         }

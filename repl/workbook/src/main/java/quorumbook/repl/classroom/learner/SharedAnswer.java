@@ -16,7 +16,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 /** A learner's locked-in answer to a prediction question. {@link #text} converts it to the form that is shared with the class. */
 record SharedAnswer(LabQuestions lab, Given given, String question, String answer) {
     static final String FREE_TEXT = "(free text)";
-    private static final String PROBE = "qzxjv";
+    private static final String NONSENSE_WORD = "qzxjv";
 
     /**
      * The answer in its parsed form, so that "3" and "zk3" count as the same answer. Given values become {@code $name}, so that learners
@@ -35,9 +35,9 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
 
     /** Whether the question accepts free text. Questions do not declare that, so this tests whether the parser keeps a nonsense word. */
     private boolean acceptsFreeText() {
-        return Stream.of(PROBE, answer + " " + PROBE)
+        return Stream.of(NONSENSE_WORD, answer + " " + NONSENSE_WORD)
                 .flatMap(probe -> read(probe).stream())
-                .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(PROBE));
+                .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(NONSENSE_WORD));
     }
 
     private Optional<String> read(String text) {
@@ -67,14 +67,14 @@ record SharedAnswer(LabQuestions lab, Given given, String question, String answe
                     ? "none"
                     : (items instanceof Set<?> ? words.sorted() : words).collect(Collectors.joining(" "));
         }
-        return drawnName(value.toString());
+        return withGivenValueReplaced(value.toString());
     }
 
     /**
      * Replaces a given value by {@code $name}. Only generated names, which end in four hexadecimal digits, are replaced, because a number
      * or a server's name may equal a given value by chance.
      */
-    private String drawnName(String word) {
+    private String withGivenValueReplaced(String word) {
         return given.values().entrySet().stream()
                 .filter(entry -> entry.getValue().equals(word) && word.matches(".*[a-z].*-[0-9a-f]{4}"))
                 .map(entry -> "$" + entry.getKey())

@@ -9,7 +9,7 @@ import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.SharedProgram;
 
 /** Sends a help request, and describes to the learner what it shares with the teacher. */
-record Sharing(HelpRequest request) {
+record HelpRequestSender(HelpRequest request) {
     /** Describes what the teacher can read: the program, the last typed lines, or both. Each sentence begins with a space. */
     String description() {
         List<String> sentences = new ArrayList<>();
@@ -45,17 +45,17 @@ record Sharing(HelpRequest request) {
         if (request.program().isPresent() && !classShowsPrograms) {
             client.raiseHand(new HelpRequest(
                     request.question(), asLines(request.program().get())));
-            return raised("")
+            return handRaisedOutcome("")
                     .withWarning(Texts.of(
                             "Your teacher has an earlier version of Quorumbook. It shows only {0} lines: the end of your program, and what is wrong with it.",
                             Limits.SHARED_LINES));
         }
         client.raiseHand(request);
-        return raised(description());
+        return handRaisedOutcome(description());
     }
 
-    private static Outcome raised(String shared) {
-        return Outcome.done(Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", shared));
+    private static Outcome handRaisedOutcome(String sharedDescription) {
+        return Outcome.done(Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", sharedDescription));
     }
 
     private static List<String> asLines(SharedProgram program) {
