@@ -142,7 +142,7 @@ public final class Room {
     private void requireNotRemoved(Member member) {
         if (register.hasRemoved(member.learner())) {
             throw new RefusedException(
-                    RefusedException.LEFT,
+                    RefusedException.LEARNER_LEFT,
                     "Your teacher has removed this workbook from the class. If that is a mistake, ask them to restore it.");
         }
     }
@@ -166,7 +166,7 @@ public final class Room {
         }
         if (byTokenHash.size() >= Limits.LEARNERS) {
             throw new RefusedException(
-                    RefusedException.FULL,
+                    RefusedException.CLASS_FULL,
                     Texts.of("The class is full: it has {0} learners. Tell your teacher.", Limits.LEARNERS));
         }
         Learner learner = Learner.joined(newIdentity(name(request), tokenHash), clock.instant());
@@ -215,7 +215,7 @@ public final class Room {
         }
         requireNotRemoved(member);
         if (member.learner().left()) {
-            throw new RefusedException(RefusedException.LEFT, "You have left the class.");
+            throw new RefusedException(RefusedException.LEARNER_LEFT, "You have left the class.");
         }
         member.recordContact(clock.instant());
         return member;

@@ -8,8 +8,8 @@ public final class RefusedException extends RuntimeException {
     public static final int UNAUTHORIZED = 401;
     public static final int FORBIDDEN = 403;
     public static final int NOT_FOUND = 404;
-    public static final int FULL = 409;
-    public static final int LEFT = 410;
+    public static final int CLASS_FULL = 409;
+    public static final int LEARNER_LEFT = 410;
     public static final int HAS_OTHER_WORK = 412;
     public static final int TOO_LARGE = 413;
     public static final int TOO_MANY_REQUESTS = 429;
@@ -45,6 +45,6 @@ public final class RefusedException extends RuntimeException {
 
     /** Whether no request with this token can succeed until the learner joins again. */
     public boolean endsMembership() {
-        return status == UNAUTHORIZED || status == LEFT;
+        return status == UNAUTHORIZED || status == LEARNER_LEFT;
     }
 }

@@ -39,19 +39,19 @@ public final class SafeText {
         if (name.codePoints().noneMatch(Character::isLetterOrDigit)) {
             throw new IllegalArgumentException("A name needs at least one letter or digit.");
         }
-        return limited("A name", name, Limits.NAME_LENGTH);
+        return requireWithinLimit("A name", name, Limits.NAME_LENGTH);
     }
 
     /** Sanitises a typed question or message. Throws {@link IllegalArgumentException} with a user message if the text is too long. */
     public static String message(String typed) {
-        return line(limited("A message", typed.strip(), Limits.MESSAGE_LENGTH), Limits.MESSAGE_LENGTH)
+        return line(requireWithinLimit("A message", typed.strip(), Limits.MESSAGE_LENGTH), Limits.MESSAGE_LENGTH)
                 .strip();
     }
 
-    private static String limited(String what, String text, int limit) {
+    private static String requireWithinLimit(String subject, String text, int limit) {
         if (length(text) > limit) {
             throw new IllegalArgumentException(Texts.of(
-                    "{0} can have {1} characters, and this one has {2}. Shorten it.", what, limit, length(text)));
+                    "{0} can have {1} characters, and this one has {2}. Shorten it.", subject, limit, length(text)));
         }
         return text;
     }
