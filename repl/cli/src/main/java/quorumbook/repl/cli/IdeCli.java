@@ -41,7 +41,7 @@ final class IdeCli implements Callable<Integer> {
                             .text(Message.of("{0} holds another Maven project. Name a new folder.", folder)));
         }
         try (Translator.Scope ignored = content.translator().selectForThread()) {
-            IdeProject.Written written =
+            IdeProject.WriteResult written =
                     project.write(content, Places.ofThisUser().home());
             PlainScreen.ofStandardStreams().show(summary(written));
             return 0;
@@ -55,11 +55,11 @@ final class IdeCli implements Callable<Integer> {
         }
     }
 
-    private Page summary(IdeProject.Written written) {
+    private Page summary(IdeProject.WriteResult written) {
         Page.Builder page = Page.builder()
                 .line(Span.good(Message.of(
                         "Solution classes in {0}: {1} written, {2} kept as they were.",
-                        folder, written.created(), written.kept())));
+                        folder, written.createdClasses(), written.existingClasses())));
         switch (written.pom()) {
             case UNCHANGED -> {}
             case UPDATED ->

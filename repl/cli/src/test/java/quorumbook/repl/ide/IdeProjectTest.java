@@ -144,7 +144,7 @@ class IdeProjectTest {
         Files.delete(lock.resolveSibling("MembershipSolution.java"));
 
         assertThat(new IdeProject(folder).write(BOOK, HOME))
-                .isEqualTo(new IdeProject.Written(1, (int) classes - 1, PomUpdate.UNCHANGED));
+                .isEqualTo(new IdeProject.WriteResult(1, (int) classes - 1, PomUpdate.UNCHANGED));
         assertThat(lock).hasContent("mine");
     }
 

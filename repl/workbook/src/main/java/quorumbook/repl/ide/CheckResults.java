@@ -30,14 +30,14 @@ public final class CheckResults {
         Optional<String> link = page.map(each -> Translator.current().text(FailurePage.link(each)));
         for (Report.Judged each : report.judged()) {
             String id = each.check().id();
-            Report alone = new Report(report.lab(), report.seed(), List.of(each), report.history());
+            Report singleCheckReport = new Report(report.lab(), report.seed(), List.of(each), report.history());
             values.put(id + ".verdict", each.verdict().word());
             values.put(
                     id + ".claim",
                     Translator.current().text(Message.of(each.check().claim())));
             values.put(id + ".headline", Translator.current().text(Message.of(Verdicts.heading(report, each))));
-            values.put(id + ".message", Verdicts.claims(alone).translatedText());
-            Optional<FailurePage> failure = FailurePage.of(alone, List.of());
+            values.put(id + ".message", Verdicts.claims(singleCheckReport).translatedText());
+            Optional<FailurePage> failure = FailurePage.of(singleCheckReport, List.of());
             if (failure.isPresent()) {
                 values.put(id + ".frames", frames(failure.get().lines()));
                 link.ifPresent(text -> values.put(id + ".page", text));

@@ -30,7 +30,7 @@ public record IdeProject(Path folder) {
     private static final Pattern PLACEHOLDER = Pattern.compile("@(\\w+)@");
 
     /** How many solution classes were written, and how many were there already. */
-    public record Written(int created, int kept, PomUpdate pom) {}
+    public record WriteResult(int createdClasses, int existingClasses, PomUpdate pom) {}
 
     /** The project that has this file among its sources. */
     public static Optional<IdeProject> containing(Path file) {
@@ -54,13 +54,13 @@ public record IdeProject(Path folder) {
     }
 
     /** Adds the files that are missing, in the course's language, and updates the libraries in {@code pom.xml}. */
-    public Written write(CourseContent content, Path home) throws IOException {
+    public WriteResult write(CourseContent content, Path home) throws IOException {
         try (Translator.Scope ignored = content.translator().selectForThread()) {
             return writeFiles(content, home);
         }
     }
 
-    private Written writeFiles(CourseContent content, Path home) throws IOException {
+    private WriteResult writeFiles(CourseContent content, Path home) throws IOException {
         ProjectLibraries libraries = new ProjectLibraries(ClassPaths.ide());
         Map<String, String> settings =
                 new HashMap<>(Map.of("home", home.toAbsolutePath().toString()));
@@ -76,7 +76,7 @@ public record IdeProject(Path folder) {
         values.put("release", Integer.toString(content.syllabus().javaLevel()));
         PomUpdate pom = create("pom.xml", "pom", values)
                 ? PomUpdate.UNCHANGED
-                : PomUpdate.of(folder.resolve("pom.xml"), filled("pom.xml", "pom", values));
+                : PomUpdate.of(folder.resolve("pom.xml"), fillTemplate("pom.xml", "pom", values));
         create("README.md", "README", values);
         create(".gitignore", "gitignore", values);
         create("src/main/resources/simplelogger.properties", "simplelogger", values);
@@ -84,15 +84,15 @@ public record IdeProject(Path folder) {
         // Not named Checks.java: an older project's tests still use a file of that name, with other methods.
         create("src/test/java/quorumbook/CheckRun.java", "CheckRun", values);
         List<SolutionClass> solutions = solutions(content);
-        int created = 0;
+        int createdClasses = 0;
         for (SolutionClass solution : solutions) {
-            created += createClasses(solution) ? 1 : 0;
+            createdClasses += createClasses(solution) ? 1 : 0;
         }
         long classes = solutions.stream()
                 .map(each -> each.folder() + each.name())
                 .distinct()
                 .count();
-        return new Written(created, (int) classes - created, pom);
+        return new WriteResult(createdClasses, (int) classes - createdClasses, pom);
     }
 
     /**
@@ -133,12 +133,12 @@ public record IdeProject(Path folder) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
-        String text = filled(name, template, values);
+        String text = fillTemplate(name, template, values);
         AtomicFiles.write(file, name.endsWith(JavaFile.SUFFIX) ? StarterMark.addTo(text) : text);
         return true;
     }
 
-    private static String filled(String name, String template, Map<String, String> values) throws IOException {
+    private static String fillTemplate(String name, String template, Map<String, String> values) throws IOException {
         try (InputStream in = Objects.requireNonNull(IdeProject.class.getResourceAsStream(template + ".txt"))) {
             return PLACEHOLDER
                     .matcher(translated(name, new String(in.readAllBytes(), StandardCharsets.UTF_8)))

@@ -25,8 +25,8 @@ public enum PomUpdate {
     /** Also matches comments, so that a dependency inside a comment is skipped. */
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<!--.*?-->|\\s*+<dependency>.*?</dependency>");
 
-    /** Updates the file. {@code fresh} is the {@code pom.xml} that a new project would get. */
-    static PomUpdate of(Path pom, String fresh) throws IOException {
+    /** Updates the file. {@code freshPom} is the {@code pom.xml} that a new project would get. */
+    static PomUpdate of(Path pom, String freshPom) throws IOException {
         String before;
         try {
             before = Files.readString(pom);
@@ -36,7 +36,7 @@ public enum PomUpdate {
         if (!PROFILES.stream().allMatch(id -> profile(id, before).find())) {
             return NOT_POSSIBLE;
         }
-        String after = renewed(before, before.contains("\r\n") ? fresh.replace("\n", "\r\n") : fresh);
+        String after = updatedPom(before, before.contains("\r\n") ? freshPom.replace("\n", "\r\n") : freshPom);
         if (after.replaceAll("\\s", "").equals(before.replaceAll("\\s", ""))) {
             return UNCHANGED;
         }
@@ -44,23 +44,23 @@ public enum PomUpdate {
         return UPDATED;
     }
 
-    private static String renewed(String before, String fresh) {
+    private static String updatedPom(String before, String freshPom) {
         // Only the release without H2 wrote trimStackTrace=true. With H2, that value is the learner's choice.
-        String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", fresh);
-        text = withValue(text, "quorumbook.lib", fresh);
+        String text = before.contains("com.h2database") ? before : withValue(before, "trimStackTrace", freshPom);
+        text = withValue(text, "quorumbook.lib", freshPom);
         for (String id : PROFILES) {
             MatchResult old = profile(id, text).results().findFirst().orElseThrow();
-            MatchResult wanted = profile(id, fresh).results().findFirst().orElseThrow();
+            MatchResult wanted = profile(id, freshPom).results().findFirst().orElseThrow();
             text = text.substring(0, old.start())
-                    + withValue(withValue(old.group(1), "exists", fresh), "missing", fresh)
-                    + renewedDependencies(old.group(2), wanted.group(2))
+                    + withValue(withValue(old.group(1), "exists", freshPom), "missing", freshPom)
+                    + updatedDependencies(old.group(2), wanted.group(2))
                     + text.substring(old.end());
         }
         return text;
     }
 
     /** Quorumbook's dependencies come first, followed by any that the learner has added. */
-    private static String renewedDependencies(String old, String wanted) {
+    private static String updatedDependencies(String old, String wanted) {
         List<String> managedArtifacts = DEPENDENCY
                 .matcher(wanted)
                 .results()
@@ -80,8 +80,8 @@ public enum PomUpdate {
                 .matcher(pom);
     }
 
-    private static String withValue(String xml, String tag, String fresh) {
-        return element(tag, xml).replaceAll(Matcher.quoteReplacement(value(fresh, tag)));
+    private static String withValue(String xml, String tag, String freshPom) {
+        return element(tag, xml).replaceAll(Matcher.quoteReplacement(value(freshPom, tag)));
     }
 
     private static String value(String xml, String tag) {

@@ -29,13 +29,13 @@ record ProjectLibraries(List<Path> jars) {
             "slf4j-simple",
             "org.slf4j");
 
-    private static final String INSTALLED = """
+    private static final String INSTALLED_DEPENDENCY = """
             <dependency>
               <groupId>installed</groupId><artifactId>%s</artifactId><version>1</version>
               <scope>system</scope><systemPath>%s</systemPath>
             </dependency>
             """;
-    private static final String CENTRAL = """
+    private static final String MAVEN_CENTRAL_DEPENDENCY = """
             <dependency>
               <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
               <exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -58,25 +58,27 @@ record ProjectLibraries(List<Path> jars) {
         StringBuilder central = new StringBuilder();
         for (Path jar : jars) {
             String name = jar.getFileName().toString();
-            installed.append(INSTALLED.formatted(
-                    name.replace(".jar", ""), "${quorumbook.lib}/" + xml(lib.relativize(jar.toAbsolutePath()))));
+            installed.append(INSTALLED_DEPENDENCY.formatted(
+                    name.replace(".jar", ""),
+                    "${quorumbook.lib}/" + escapedForXml(lib.relativize(jar.toAbsolutePath()))));
             Matcher artifact = JAR.matcher(name);
             if (artifact.matches() && GROUPS.containsKey(artifact.group(1))) {
-                central.append(CENTRAL.formatted(GROUPS.get(artifact.group(1)), artifact.group(1), artifact.group(2)));
+                central.append(MAVEN_CENTRAL_DEPENDENCY.formatted(
+                        GROUPS.get(artifact.group(1)), artifact.group(1), artifact.group(2)));
             }
         }
         return Map.of(
                 "installation",
-                xml(agentJar),
+                escapedForXml(agentJar),
                 "lib",
-                xml(lib),
+                escapedForXml(lib),
                 "installed",
                 installed.toString().indent(8).stripTrailing(),
                 "central",
                 central.toString().indent(8).stripTrailing());
     }
 
-    private static String xml(Path path) {
+    private static String escapedForXml(Path path) {
         return path.toString().replace("&", "&amp;").replace("<", "&lt;");
     }
 }
