@@ -34,8 +34,8 @@ public record Location(Site site, String language, String path) {
     }
 
     /** The address of this page in another language. */
-    public String in(String other) {
-        return root() + folder(other) + path;
+    public String in(String otherLanguage) {
+        return root() + folder(otherLanguage) + path;
     }
 
     public String asset(String name) {

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 
 /** The output folder of a site. A file in it lists the written files, so that a later run replaces and deletes only those files. */
 public record SiteFolder(Path root) {
-    private static final String LIST = ".quorumbook-site";
+    private static final String FILE_LIST = ".quorumbook-site";
 
     /** @throws FileAlreadyExistsException before anything is written, if a file would be overwritten that an earlier run did not write */
     public void write(Map<String, String> files) throws IOException {
-        Path list = root.resolve(LIST);
+        Path list = root.resolve(FILE_LIST);
         Set<String> ownedFiles = new TreeSet<>(Files.exists(list) ? Files.readAllLines(list) : List.of());
         for (String path : files.keySet()) {
             if (!ownedFiles.contains(path) && Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS)) {

@@ -97,7 +97,7 @@ public final class SiteRenderer {
         ExampleOutputs outputs = site.outputsOf(english.id());
         Lesson lesson = Translator.current().lesson(english).filledWith(outputs.values());
         Location location = at(Location.pathOf(lesson.id()));
-        Location ofRun = at("runs/" + lesson.id() + ".html");
+        Location runLocation = at("runs/" + lesson.id() + ".html");
         Optional<RecordedRun> run = new LessonData(english)
                 .demo()
                 .map(RecordedRun::of)
@@ -105,9 +105,9 @@ public final class SiteRenderer {
         String script = site.given(lesson.id())
                 .fill(Translator.current()
                         .comments(site.content().demoScript(lesson.id()).orElse("")));
-        run.ifPresent(recorded -> add(ofRun, "run", RunPage.of(ofRun, lesson.title(), recorded, script)));
+        run.ifPresent(recorded -> add(runLocation, "run", RunPage.of(runLocation, lesson.title(), recorded, script)));
         LessonPage page =
-                LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(ofRun.path())));
+                LessonPage.of(location, lesson, outputs.examples(), run.map(any -> location.to(runLocation.path())));
         add(location, "lesson", page);
     }
 
