@@ -66,23 +66,23 @@ public record FailureExample(CourseContent content, LessonData data) {
                 .orElseThrow(() -> new CourseException(
                         "%s.failure.jsh:1: the file must begin with '%s NAME', where NAME is a wrong answer that has a recording."
                                 .formatted(data.lesson().id(), RECORDING)));
-        List<String> shown = source.get().lines().map(String::strip).toList();
+        List<String> visibleLines = source.get().lines().map(String::strip).toList();
         // Drop the thread observations, because they would name code that is not shown.
         List<Event> events = history.events().stream()
                 .filter(event -> !(event instanceof Event.ThreadSeen))
                 .toList();
         data.storeFailure(HistoryFile.text(data.lesson().id().toString(), new History(history.given(), events))
                 .lines()
-                .map(line -> withoutOtherLines(line, shown) + "\n")
+                .map(line -> withoutHiddenLines(line, visibleLines) + "\n")
                 .collect(Collectors.joining()));
     }
 
     /** Empties the text of the event's source lines that must not be shown. Works on JSON, because several event types have such lines. */
-    private static String withoutOtherLines(String event, List<String> shown) {
+    private static String withoutHiddenLines(String event, List<String> visibleLines) {
         JsonNode tree = JsonMapper.shared().readTree(event);
         for (JsonNode sourceLine : tree.findParents("text")) {
             if (sourceLine.has("line")
-                    && !shown.contains(sourceLine.path("text").asString())) {
+                    && !visibleLines.contains(sourceLine.path("text").asString())) {
                 ((ObjectNode) sourceLine).put("text", "");
             }
         }

@@ -76,12 +76,12 @@ public record LessonData(Lesson lesson) {
 
     private Optional<History> history(String suffix) {
         return parse(suffix, text -> {
-            HistoryFile.Kept kept =
+            HistoryFile.Kept parsed =
                     HistoryFile.parse(String.valueOf(file(suffix).getFileName()), text);
-            if (!kept.complaints().isEmpty()) {
-                throw damaged(suffix, kept.complaints().get(0));
+            if (!parsed.complaints().isEmpty()) {
+                throw damaged(suffix, parsed.complaints().get(0));
             }
-            return kept.history();
+            return parsed.history();
         });
     }
 

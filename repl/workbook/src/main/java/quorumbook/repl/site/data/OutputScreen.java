@@ -18,19 +18,19 @@ final class OutputScreen implements Screen {
 
     private final PageWriter writer = new PageWriter(DisplayMode.plain());
     private final List<Supplier<String>> pieces = new ArrayList<>();
-    private boolean isInLine;
+    private boolean isLineUnfinished;
 
     @Override
     public synchronized void show(Page page) {
-        String lineEnd = isInLine ? "\n" : "";
+        String lineEnd = isLineUnfinished ? "\n" : "";
         pieces.add(() -> lineEnd + writer.text(page, DisplayMode.UNKNOWN_COLUMNS));
-        isInLine = false;
+        isLineUnfinished = false;
     }
 
     @Override
     public synchronized void stream(Stream stream, String text) {
         pieces.add(() -> Translator.current().value(text));
-        isInLine = text.isEmpty() ? isInLine : !text.endsWith("\n");
+        isLineUnfinished = text.isEmpty() ? isLineUnfinished : !text.endsWith("\n");
     }
 
     @Override
@@ -65,7 +65,7 @@ final class OutputScreen implements Screen {
             }
         }
         pieces.clear();
-        isInLine = false;
+        isLineUnfinished = false;
         return output;
     }
 
