@@ -81,7 +81,7 @@ class ReleasedDataTest {
         ProgressSummary progressSummary = ProgressSummary.of(
                 Journal.at(RELEASED.resolve("data/progress.journal")).read());
 
-        assertThat(progressSummary.latest()).contains("zookeeper/sessions");
+        assertThat(progressSummary.latestLesson()).contains("zookeeper/sessions");
         assertThat(progressSummary.lesson("zookeeper/tree").orElseThrow())
                 .extracting(ProgressSummary.Lesson::status, ProgressSummary.Lesson::seed)
                 .containsExactly(ProgressSummary.LessonStatus.PASSED, 1958849560L);

@@ -12,13 +12,13 @@ import quorumbook.repl.page.Span;
  * Notes for a learner whose progress does not follow the syllabus, because lessons were added or reordered after they began. {@code /next}
  * always opens the next lesson of the syllabus, so without these notes they would miss some lessons and repeat others.
  */
-record CourseOrderNotes(Syllabus syllabus, ProgressSummary standing) {
+record CourseOrderNotes(Syllabus syllabus, ProgressSummary progress) {
     /** Lists the earlier lessons of the track that were never opened. To avoid repetition, the page is empty unless a chapter ends here. */
     Page onLeaving(LessonId id) {
         String missed = syllabus.tracks().stream()
                 .filter(track -> track.chapters().stream().anyMatch(chapter -> endsWith(chapter, id)))
                 .flatMap(track -> track.lessons().stream().takeWhile(each -> !each.equals(id)))
-                .filter(each -> standing.lesson(each.toString()).isEmpty())
+                .filter(each -> progress.lesson(each.toString()).isEmpty())
                 .map(syllabus::shortName)
                 .collect(Collectors.joining(", "));
         return missed.isEmpty()
@@ -27,7 +27,7 @@ record CourseOrderNotes(Syllabus syllabus, ProgressSummary standing) {
     }
 
     Page onEntering(LessonId id) {
-        return standing.isSolved(id)
+        return progress.isSolved(id)
                 ? note("You have already solved this exercise. /skip moves on, and it stays solved.")
                 : Page.empty();
     }

@@ -28,14 +28,14 @@ record LearnerData(
         Solutions solutions,
         LessonDefinitions definitions,
         ProgramStore programs,
-        UnfinishedAttempts unfinished,
+        UnfinishedAttempts unfinishedAttempts,
         ClassroomLink classroom,
         FolderPresence presence) {
     /**
      * @param journal the other files are stored beside it; if empty, the data is held in memory
-     * @param temporary the folder for programs if there is no journal, because an editor needs a file
+     * @param temporaryFolder the folder for programs if there is no journal, because an editor needs a file
      */
-    static LearnerData open(CourseContent content, Optional<Journal> journal, Path temporary, SessionHost host) {
+    static LearnerData open(CourseContent content, Optional<Journal> journal, Path temporaryFolder, SessionHost host) {
         Screen screen = host.screen();
         LearnerProgress progress = LearnerProgress.of(journal, screen);
         Solutions solutions = Solutions.in(journal.map(each -> each.sibling("solutions")));
@@ -47,14 +47,14 @@ record LearnerData(
                 progress,
                 solutions,
                 definitions,
-                new ProgramStore(folder.orElse(temporary), content, host, definitions, TaskText.FOR_STARTERS),
+                new ProgramStore(folder.orElse(temporaryFolder), content, host, definitions, TaskText.FOR_STARTERS),
                 new UnfinishedAttempts(journal.map(each -> each.sibling("unfinished")), screen),
                 ClassroomSetup.link(content, journal, progress.summary(), screen),
                 new FolderPresence());
         data.classroom.progress().watchPrograms(id -> data.programs.origin(id).equals(Optional.of(id)));
         if (journal.isPresent() && data.presence.enter(journal.get().sibling("."))) {
             data.solutions.adopt();
-            data.unfinished.adopt();
+            data.unfinishedAttempts.adopt();
         }
         return data;
     }

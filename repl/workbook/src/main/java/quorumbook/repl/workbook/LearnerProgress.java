@@ -23,7 +23,7 @@ final class LearnerProgress {
     private final Optional<Journal> journal;
     private final Screen screen;
     private final ProgressSummary progressSummary = ProgressSummary.of(List.of());
-    private final Queue<Journal.Entry> unwritten = new ArrayDeque<>();
+    private final Queue<Journal.Entry> unwrittenEntries = new ArrayDeque<>();
 
     /** This workbook's own entries that the summary already includes. They are skipped when they are read back from the journal. */
     private final List<Journal.Entry> notReadBack = new ArrayList<>();
@@ -105,7 +105,7 @@ final class LearnerProgress {
         write(new Journal.Entry(
                 answer.at(),
                 QuizAnswer.KIND,
-                openLesson.or(progressSummary::latest).orElse(""),
+                openLesson.or(progressSummary::latestLesson).orElse(""),
                 answer.details()));
     }
 
@@ -123,11 +123,11 @@ final class LearnerProgress {
             return;
         }
         notReadBack.add(entry);
-        unwritten.add(entry);
+        unwrittenEntries.add(entry);
         try {
-            while (!unwritten.isEmpty()) {
-                journal.get().append(unwritten.peek());
-                unwritten.remove();
+            while (!unwrittenEntries.isEmpty()) {
+                journal.get().append(unwrittenEntries.peek());
+                unwrittenEntries.remove();
             }
             if (isWriteFailing) {
                 screen.showEvent(Page.of(Span.plain("Your progress is being saved again. None of it was lost.")));

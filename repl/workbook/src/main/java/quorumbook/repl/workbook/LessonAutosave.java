@@ -23,12 +23,12 @@ final class LessonAutosave {
             return false;
         }
         if (savedInputs == 0) {
-            data.unfinished().archive(lesson.id());
+            data.unfinishedAttempts().archive(lesson.id());
         }
         savedInputs = inputs;
         saveUnfinished(linesToRestore());
         if (lesson.isSolved()) {
-            data.unfinished().archive(lesson.id());
+            data.unfinishedAttempts().archive(lesson.id());
         }
         return true;
     }
@@ -66,7 +66,7 @@ final class LessonAutosave {
             lesson.note("opened", Long.toString(lesson.seed()));
             lesson.notePosition();
         }
-        data.unfinished().save(lesson.id(), inputs);
+        data.unfinishedAttempts().save(lesson.id(), inputs);
     }
 
     private String linesToRestore() {

@@ -17,9 +17,9 @@ public final class LessonHandIn {
     private final LearnerData data;
 
     /** The work that was checked last, with its verdict. */
-    private Optional<Checked> checked = Optional.empty();
+    private Optional<CheckedWork> lastChecked = Optional.empty();
 
-    private record Checked(String work, PromptVerdict verdict) {}
+    private record CheckedWork(String work, PromptVerdict verdict) {}
 
     LessonHandIn(OpenLesson lesson, LearnerData data) {
         this.lesson = lesson;
@@ -35,7 +35,7 @@ public final class LessonHandIn {
 
     /** Like {@link #submission()}, with that version of the program. */
     public String submission(ProgramSource code) {
-        return withMarks(new ProgramSubmission(
+        return withEndMarksAndVerdict(new ProgramSubmission(
                         lesson.program().orElseThrow(),
                         lesson.session(),
                         lesson.reading().examples(),
@@ -44,16 +44,17 @@ public final class LessonHandIn {
     }
 
     private String submission(List<String> inputs) {
-        return withMarks(header()
+        return withEndMarksAndVerdict(header()
                 + InputReader.write(HandInLines.withGivenNames(
                         inputs, lesson.session().given().values())));
     }
 
-    private String withMarks(String text) {
+    private String withEndMarksAndVerdict(String text) {
         String work = HandInLines.withEndMarks(
                 text, lesson.session().typedLines(), lesson.session().given().values());
         return work
-                + checked.filter(last -> Submission.isSameWork(last.work(), work))
+                + lastChecked
+                        .filter(last -> Submission.isSameWork(last.work(), work))
                         .map(last -> last.verdict().line())
                         .orElse("");
     }
@@ -62,7 +63,7 @@ public final class LessonHandIn {
     public String noteVerdict(String work, Report report) {
         Optional<PromptVerdict> verdict =
                 PromptVerdict.of(report, lesson.program().isEmpty());
-        checked = verdict.map(each -> new Checked(work, each));
+        lastChecked = verdict.map(each -> new CheckedWork(work, each));
         String line = verdict.map(PromptVerdict::line).orElse("");
         lesson.autosave().saveVerdict(line);
         return PromptVerdict.removedFrom(work) + line;

@@ -40,7 +40,7 @@ public final class LessonNavigator {
     /** The unfinished attempt that has the cluster while another lesson is on the screen. */
     private Optional<OpenLesson> suspended = Optional.empty();
 
-    private boolean hasOpened;
+    private boolean hasOpenedLesson;
 
     LessonNavigator(CourseContent content, SessionHost host, LearnerData data, LongSupplier seeds) {
         this.content = content;
@@ -57,8 +57,8 @@ public final class LessonNavigator {
     }
 
     /** False if the workbook began in the playground and has not left it. */
-    public boolean hasOpened() {
-        return hasOpened;
+    public boolean hasOpenedLesson() {
+        return hasOpenedLesson;
     }
 
     /** Opens the lesson that was open last, at its step and with its given values. Opens the first lesson for a new learner. */
@@ -70,7 +70,7 @@ public final class LessonNavigator {
     private Page openLast() {
         ProgressSummary progressSummary = data.progress().summary();
         Optional<LessonId> last = progressSummary
-                .latest()
+                .latestLesson()
                 .flatMap(LessonId::parse)
                 .filter(content.syllabus().lessons()::contains);
         if (last.isEmpty()) {
@@ -152,7 +152,7 @@ public final class LessonNavigator {
                 .summary()
                 .lesson(id.toString())
                 .filter(saved -> alwaysResume
-                        || data.unfinished().of(id).isPresent()
+                        || data.unfinishedAttempts().of(id).isPresent()
                         || (saved.status() != ProgressSummary.LessonStatus.PASSED
                                 && data.programs()
                                         .of(id)
@@ -163,14 +163,16 @@ public final class LessonNavigator {
                 earlier.map(ProgressSummary.Lesson::seed).orElseGet(() -> preferringUnsolved(id, seeds.getAsLong())),
                 step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
         suspended = unfinished;
-        suspended.ifPresent(kept -> kept.autosave().saveFiles());
+        suspended.ifPresent(suspendedLesson -> suspendedLesson.autosave().saveFiles());
         if (suspended.isEmpty()) {
             lesson.session().start();
         }
         return solvedNote(id)
                 .then(show(lesson))
                 .then(offerEarlierInputs())
-                .then(suspended.map(kept -> note(howToReturn(kept))).orElse(Page.empty()));
+                .then(suspended
+                        .map(suspendedLesson -> note(howToReturn(suspendedLesson)))
+                        .orElse(Page.empty()));
     }
 
     /** The next step, or the next lesson; empty at the end of the course. */
@@ -246,14 +248,14 @@ public final class LessonNavigator {
     private Page restart(long seed) {
         current.session().lab(); // Throws if the lesson has no servers.
         Page page = open(current.id(), seed, current.reading().step());
-        data.unfinished().archive(current.id());
+        data.unfinishedAttempts().archive(current.id());
         return page;
     }
 
     /** Whether the exercise has an unfinished attempt, or a program that the learner has changed. */
     public boolean isStarted(LessonId id) {
         return suspended.filter(lesson -> lesson.id().equals(id)).isPresent()
-                || data.unfinished().of(id).isPresent()
+                || data.unfinishedAttempts().of(id).isPresent()
                 || data.programs().of(id).filter(LearnerProgram::hasOwnCode).isPresent();
     }
 
@@ -261,7 +263,7 @@ public final class LessonNavigator {
      * The latest attempt at an exercise as a file to hand in, even if it is from an earlier start. Opens no lesson and starts no server.
      */
     public Optional<String> work(LessonId id) throws InterruptedException {
-        Optional<String> inputs = data.unfinished().of(id);
+        Optional<String> inputs = data.unfinishedAttempts().of(id);
         Optional<OpenLesson> open = Stream.concat(Stream.of(current), suspended.stream())
                 .filter(lesson -> lesson.id().equals(id) && (lesson.hasUnfinishedWork() || inputs.isEmpty()))
                 .findFirst();
@@ -291,7 +293,7 @@ public final class LessonNavigator {
 
     private Page show(OpenLesson lesson) {
         current = lesson;
-        hasOpened = true;
+        hasOpenedLesson = true;
         data.classroom().progress().opened(lesson.id());
         lesson.note("opened", Long.toString(lesson.seed()));
         return showStep()
@@ -320,7 +322,7 @@ public final class LessonNavigator {
     }
 
     private Page offerEarlierInputs() {
-        current.setEarlierInputs(data.unfinished().of(current.id()));
+        current.setEarlierInputs(data.unfinishedAttempts().of(current.id()));
         current.earlierInputs().ifPresent(current.offer()::offerRestore);
         return current.offer().offersRestore()
                 ? note("You left this exercise unfinished. /restore runs your lines again.")

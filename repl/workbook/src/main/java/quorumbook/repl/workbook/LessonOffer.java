@@ -14,7 +14,7 @@ public final class LessonOffer {
     private final OpenLesson lesson;
     private Optional<String> command = Optional.empty();
     private boolean offersRestore;
-    private boolean worksOnExtended;
+    private boolean isWorkingOnExtendedCheck;
 
     LessonOffer(OpenLesson lesson) {
         this.lesson = lesson;
@@ -63,31 +63,31 @@ public final class LessonOffer {
     }
 
     /** Offers this command, until the learner works on the exercise, checks it, or moves to another step of the lesson. */
-    public void set(String offered) {
-        command = Optional.of(offered);
+    public void set(String offeredCommand) {
+        command = Optional.of(offeredCommand);
     }
 
     /** Stops offering that command, and returns whether it was offered. */
-    public boolean take(String offered) {
-        boolean wasOffered = command.equals(Optional.of(offered));
+    public boolean take(String offeredCommand) {
+        boolean wasOffered = command.equals(Optional.of(offeredCommand));
         command = command.filter(any -> !wasOffered);
         return wasOffered;
     }
 
     /** The command to offer after an edit: {@code /check}, or {@code /check extended} if that was requested and has not passed. */
     public String checkCommand() {
-        return worksOnExtended ? "/check extended" : "/check";
+        return isWorkingOnExtendedCheck ? "/check extended" : "/check";
     }
 
     /** Offers {@code /restore}, unless the program's file already contains all the work in the earlier inputs. */
-    void offerRestore(String earlier) {
+    void offerRestore(String earlierInputs) {
         AttemptSession session = lesson.session();
         offersRestore = lesson.program()
                 .filter(each -> new ProgramSubmission(
                                 each,
                                 session,
                                 lesson.reading().examples(),
-                                new InputReader(session.interpreters()::isUnfinished).split(earlier))
+                                new InputReader(session.interpreters()::isUnfinished).split(earlierInputs))
                         .isAllInFile())
                 .isEmpty();
     }
@@ -114,7 +114,8 @@ public final class LessonOffer {
         command = Optional.of("/next").filter(any -> hasPassed);
         lesson.session()
                 .attemptIfReady()
-                .ifPresent(attempt -> worksOnExtended = attempt.bench().isExtendedCheckRequested() && !hasPassed);
+                .ifPresent(
+                        attempt -> isWorkingOnExtendedCheck = attempt.bench().isExtendedCheckRequested() && !hasPassed);
         if (report.isSolved()) {
             endRestore();
         }

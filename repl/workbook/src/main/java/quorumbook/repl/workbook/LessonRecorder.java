@@ -86,7 +86,7 @@ final class LessonRecorder implements SessionListener {
         lesson.session().attemptIfReady().ifPresent(attempt -> KnownResults.afterCheck(attempt, report.ordinary()));
         if (report.isSolved()) {
             lesson.setSolved(true);
-            data.unfinished().archive(lesson.id());
+            data.unfinishedAttempts().archive(lesson.id());
         } else if (lesson.isSolved() && report.outcome() == Verdict.Outcome.FAIL) {
             lesson.setSolved(false);
             lesson.autosave().markUnsaved();

@@ -21,7 +21,7 @@ import quorumbook.repl.workbook.program.ProgramEdits;
 public final class OpenLesson {
     private final LearnerData data;
     private final long seed;
-    private final boolean teachesRepair;
+    private final boolean hasProductionSection;
     private final AttemptSession session;
     private final Reading reading;
     private final Optional<LearnerProgram> program;
@@ -45,7 +45,7 @@ public final class OpenLesson {
             Runnable beforeStart) {
         this.data = data;
         this.seed = seed;
-        this.teachesRepair = lesson.blocks().stream()
+        this.hasProductionSection = lesson.blocks().stream()
                 .anyMatch(block -> block instanceof Block.Prose prose
                         && prose.startOf(Section.IN_PRODUCTION).isPresent());
         this.session = new AttemptSession(host, lab, seed, new LessonRecorder(this, data, beforeStart));
@@ -134,7 +134,7 @@ public final class OpenLesson {
     /** Points to the lesson's section "In production". Empty unless the extended check has just failed and the lesson has that section. */
     public Optional<String> repairAdvice() {
         return session.latestReport()
-                .filter(report -> teachesRepair && report.isSolved() && report.outcome() == Verdict.Outcome.FAIL)
+                .filter(report -> hasProductionSection && report.isSolved() && report.outcome() == Verdict.Outcome.FAIL)
                 .map(any -> Texts.of(
                         reading.isPastTask()
                                 ? "The lesson's part \"In production\" teaches the repair."

@@ -33,7 +33,7 @@ public final class Playground implements AutoCloseable {
     private final SessionHost host;
     private final Lab lab;
     private volatile AttemptSession session;
-    private final List<Runnable> occupiedPorts = new ArrayList<>();
+    private final List<Runnable> portReleaseActions = new ArrayList<>();
 
     /** Starts the servers in the background. */
     Playground(AppContext app, Screen screen, ClusterSpec cluster) {
@@ -75,13 +75,13 @@ public final class Playground implements AutoCloseable {
         ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
                 .filter(port -> cluster.client(port.node()).port() == port.number())
                 .filter(port -> List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(port.node())))
-                .forEach(port -> port.occupy().ifPresent(occupiedPorts::add)));
+                .forEach(port -> port.occupy().ifPresent(portReleaseActions::add)));
     }
 
     /** Releases the ports that {@link #occupyPorts} has bound. Must be called before anything that may start a server. */
     public void freePorts() {
-        occupiedPorts.forEach(Runnable::run);
-        occupiedPorts.clear();
+        portReleaseActions.forEach(Runnable::run);
+        portReleaseActions.clear();
     }
 
     /** Stops the playground's clients, then its servers. */

@@ -52,14 +52,14 @@ final class Position {
                 progressSummary.lesson(id).map(ProgressSummary.Lesson::step).orElse(0);
         return progressSummary
                 .position(id)
-                .or(() -> isBuiltIn ? fromReleasedStep(lesson.id(), number) : Optional.empty())
-                .map(position -> isBuiltIn && isInFirstExperiment(id, position) ? "0" : position)
+                .or(() -> isBuiltIn ? fromLegacyStepNumber(lesson.id(), number) : Optional.empty())
+                .map(position -> isBuiltIn && isInsideWelcomeLesson(id, position) ? "0" : position)
                 .flatMap(position -> find(Step.of(lesson), position))
                 .orElse(number);
     }
 
     /** Whether the position is inside the welcome lesson. That lesson then restarts, because new servers would lack its earlier write. */
-    private static boolean isInFirstExperiment(String lesson, String position) {
+    private static boolean isInsideWelcomeLesson(String lesson, String position) {
         return lesson.equals(PracticeCluster.WELCOME.toString()) && !position.equals(END);
     }
 
@@ -85,7 +85,7 @@ final class Position {
                 .count();
     }
 
-    private static Optional<String> fromReleasedStep(LessonId id, int step) {
+    private static Optional<String> fromLegacyStepNumber(LessonId id, int step) {
         try (InputStream in = Objects.requireNonNull(Position.class.getResourceAsStream("released-positions.txt"))) {
             return new String(in.readAllBytes(), UTF_8)
                     .lines()

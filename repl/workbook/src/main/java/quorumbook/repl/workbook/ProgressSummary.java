@@ -24,7 +24,7 @@ public final class ProgressSummary {
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
     private final List<QuizAnswer> quizAnswers = new ArrayList<>();
-    private Optional<String> latest = Optional.empty();
+    private Optional<String> latestLesson = Optional.empty();
     private boolean followsCorePath;
 
     public record Lesson(int step, long seed, LessonStatus status, int tries, int hints) {
@@ -47,8 +47,8 @@ public final class ProgressSummary {
         return progressSummary;
     }
 
-    public Optional<String> latest() {
-        return latest;
+    public Optional<String> latestLesson() {
+        return latestLesson;
     }
 
     public Optional<Lesson> lesson(String id) {
@@ -121,9 +121,9 @@ public final class ProgressSummary {
             return;
         }
         Lesson previous = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
-        lessons.put(entry.lesson(), after(previous, entry));
+        lessons.put(entry.lesson(), applyEntry(previous, entry));
         if (!IdePasses.isIdePass(entry)) {
-            latest = Optional.of(entry.lesson());
+            latestLesson = Optional.of(entry.lesson());
         }
         if (entry.kind().equals("step")) {
             positions.remove(entry.lesson());
@@ -148,7 +148,7 @@ public final class ProgressSummary {
         }
     }
 
-    private static Lesson after(Lesson previous, Journal.Entry entry) {
+    private static Lesson applyEntry(Lesson previous, Journal.Entry entry) {
         switch (entry.kind()) {
             case "opened":
                 return new Lesson(

@@ -82,8 +82,8 @@ public final class Reading {
     }
 
     /** Moves by that number of steps. Returns false, without moving, if there is no such step. */
-    boolean move(int by) {
-        int wanted = step + by;
+    boolean move(int stepOffset) {
+        int wanted = step + stepOffset;
         if (wanted < 0 || wanted >= steps.size()) {
             return false;
         }
@@ -103,7 +103,7 @@ public final class Reading {
         List<String> unanswered = english.blocks().stream()
                 .flatMap(block -> block instanceof Block.Predict question ? Stream.of(question.id()) : Stream.empty())
                 .filter(isAnswered.negate())
-                .map(Step::answerTo)
+                .map(Step::predictCommandFor)
                 .toList();
         List<String> offers = offers();
         Optional<String> next = IntStream.range(0, offers.size())

@@ -13,7 +13,7 @@ import quorumbook.repl.file.LessonFiles;
 public final class Solutions {
     private final Optional<LessonFiles> files;
     /** The solutions that are only in memory, because there is no folder or their file could not be written. */
-    private final Map<LessonId, String> unwritten = new HashMap<>();
+    private final Map<LessonId, String> unwrittenSolutions = new HashMap<>();
 
     private Solutions(Optional<Path> folder) {
         this.files = folder.map(LessonFiles::new);
@@ -35,11 +35,12 @@ public final class Solutions {
      * @throws IOException if the file could not be written; the solution then stays in memory, and the next call writes it
      */
     public void save(LessonId exercise, String submission) throws IOException {
-        unwritten.put(exercise, submission);
+        unwrittenSolutions.put(exercise, submission);
         if (files.isPresent()) {
-            for (Map.Entry<LessonId, String> each : Map.copyOf(unwritten).entrySet()) {
+            for (Map.Entry<LessonId, String> each :
+                    Map.copyOf(unwrittenSolutions).entrySet()) {
                 files.get().runLocked(() -> files.get().replace(each.getKey(), each.getValue()));
-                unwritten.remove(each.getKey());
+                unwrittenSolutions.remove(each.getKey());
             }
         }
     }
@@ -50,7 +51,7 @@ public final class Solutions {
 
     /** Empty if the exercise has not passed. */
     public Optional<String> of(LessonId exercise) throws IOException {
-        Optional<String> remembered = Optional.ofNullable(unwritten.get(exercise));
+        Optional<String> remembered = Optional.ofNullable(unwrittenSolutions.get(exercise));
         return remembered.isPresent() || files.isEmpty()
                 ? remembered
                 : files.get().read(exercise);

@@ -47,7 +47,7 @@ public record Step(List<Block> blocks) {
                 offers.add(run.source().strip());
             } else if (block instanceof Block.Predict question
                     && !FOR_A_STEP.matcher(question.question()).find()) {
-                offers.add(answerTo(question.id()));
+                offers.add(predictCommandFor(question.id()));
             } else if (block instanceof Block.CheckHints && !offers.contains("/check")) {
                 offers.add("/check");
             }
@@ -56,7 +56,7 @@ public record Step(List<Block> blocks) {
     }
 
     /** The beginning of the command that answers a question. It ends with a space, so the prompt waits for the rest of the line. */
-    static String answerTo(String question) {
+    static String predictCommandFor(String question) {
         return "/predict " + question + " ";
     }
 }

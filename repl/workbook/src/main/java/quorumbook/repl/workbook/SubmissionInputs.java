@@ -35,17 +35,19 @@ final class SubmissionInputs {
         if (java.isEmpty() || !session.isStarted()) {
             return typed;
         }
-        String own = String.join("\n", lesson.definitions());
-        Stream<String> before = session.interpreters().definitionsUsedBy(own + "\n" + java).stream()
-                .filter(each -> fits(each, session.given().values()))
-                .filter(each -> session.typedLines().all().stream()
-                        .noneMatch(input -> LessonDefinitions.isWrittenIn(input.text(), each)))
-                .map(each -> HandInLines.withServerNames(each, session.typedLines()));
-        return Stream.concat(before, typed.stream()).toList();
+        String lessonDefinitions = String.join("\n", lesson.definitions());
+        Stream<String> neededDefinitions =
+                session.interpreters().definitionsUsedBy(lessonDefinitions + "\n" + java).stream()
+                        .filter(each ->
+                                usesOnlyGivenValues(each, session.given().values()))
+                        .filter(each -> session.typedLines().all().stream()
+                                .noneMatch(input -> LessonDefinitions.isWrittenIn(input.text(), each)))
+                        .map(each -> HandInLines.withServerNames(each, session.typedLines()));
+        return Stream.concat(neededDefinitions, typed.stream()).toList();
     }
 
     /** Whether each {@code given("name")} in the definition has a value. If not, it belongs to another exercise and would fail. */
-    private static boolean fits(String definition, Map<String, String> given) {
+    private static boolean usesOnlyGivenValues(String definition, Map<String, String> given) {
         return GIVEN.matcher(definition).results().allMatch(asked -> given.containsKey(asked.group(1)));
     }
 }

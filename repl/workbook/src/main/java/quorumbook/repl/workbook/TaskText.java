@@ -26,12 +26,12 @@ import quorumbook.repl.workbook.program.Starter;
  */
 public record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
     public static final Starter.Tasks FOR_STARTERS =
-            new Starter.Tasks(each -> Reading.task(each).plainText(), TaskText::rules);
+            new Starter.Tasks(each -> Reading.task(each).plainText(), TaskText::withoutCheckDetails);
 
     /** Text that mentions the prompt is recognised by this phrase or its translation. An untranslated paragraph has the English phrase. */
     private static final String PROMPT = "the prompt";
 
-    private static final Pattern PART = Pattern.compile("(?ms)^```.*?^```$|\\S.*?(?=\n\\s*\n|\\z)");
+    private static final Pattern MARKDOWN_BLOCK = Pattern.compile("(?ms)^```.*?^```$|\\S.*?(?=\n\\s*\n|\\z)");
     private static final Pattern LIST_ITEM = Pattern.compile("(?s)(\\s*(?:[-*]|\\d+\\.) +|)(.*)");
     private static final Pattern SENTENCE = endingWith("[.!?](?=\\s)|[\\u3002\\uFF01\\uFF1F]");
     private static final Pattern CLAUSE = endingWith("[;\\uFF1B]");
@@ -44,7 +44,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
     }
 
     /** The task without the details of its check, for the file that {@code /edit} opens. */
-    static String rules(Lesson lesson) {
+    static String withoutCheckDetails(Lesson lesson) {
         return joined(parts(withoutHeading(lesson)));
     }
 
@@ -70,9 +70,9 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
     private static List<String> parts(String markdown) {
         String[] sections = markdown.split("\n(?=## )");
         return IntStream.range(0, sections.length)
-                .filter(at -> at == 0 || matches(PART, sections[at]).noneMatch(TaskText::isTableOfCommands))
+                .filter(at -> at == 0 || matches(MARKDOWN_BLOCK, sections[at]).noneMatch(TaskText::isTableOfCommands))
                 .mapToObj(at -> sections[at])
-                .flatMap(section -> matches(PART, section))
+                .flatMap(section -> matches(MARKDOWN_BLOCK, section))
                 .map(part -> adapted(part.strip()))
                 .toList();
     }

@@ -22,10 +22,10 @@ final class UnfinishedAttempts {
     private final Screen screen;
 
     /** The inputs that this workbook has last read or saved, by lesson. */
-    private final Map<LessonId, String> known = new HashMap<>();
+    private final Map<LessonId, String> cachedInputs = new HashMap<>();
 
-    private final Set<LessonId> unwritten = new HashSet<>();
-    private final Set<LessonId> toldOfOtherWorkbook = new HashSet<>();
+    private final Set<LessonId> unwrittenLessons = new HashSet<>();
+    private final Set<LessonId> warnedOfOtherWorkbook = new HashSet<>();
     private boolean hasWarned;
 
     /** @param folder empty if nothing is to be stored */
@@ -41,13 +41,13 @@ final class UnfinishedAttempts {
 
     Optional<String> of(LessonId lesson) {
         try {
-            if (files.isPresent() && !unwritten.contains(lesson)) {
-                known.put(lesson, files.get().read(lesson).orElse(""));
+            if (files.isPresent() && !unwrittenLessons.contains(lesson)) {
+                cachedInputs.put(lesson, files.get().read(lesson).orElse(""));
             }
         } catch (IOException e) {
             warn(e);
         }
-        return Optional.ofNullable(known.get(lesson)).filter(text -> !text.isBlank());
+        return Optional.ofNullable(cachedInputs.get(lesson)).filter(text -> !text.isBlank());
     }
 
     void save(LessonId lesson, String inputs) {
@@ -61,18 +61,18 @@ final class UnfinishedAttempts {
 
     private void change(LessonId lesson, String inputs, FolderLock.Action write) {
         Optional<String> before =
-                unwritten.contains(lesson) ? Optional.empty() : Optional.ofNullable(known.get(lesson));
+                unwrittenLessons.contains(lesson) ? Optional.empty() : Optional.ofNullable(cachedInputs.get(lesson));
         boolean isAlsoOpenElsewhere = before.isPresent()
                 && of(lesson).filter(stored -> !stored.equals(before.get())).isPresent();
-        known.put(lesson, inputs);
-        unwritten.add(lesson);
+        cachedInputs.put(lesson, inputs);
+        unwrittenLessons.add(lesson);
         if (files.isEmpty()) {
             return;
         }
         try {
             files.get().runLocked(write);
-            unwritten.remove(lesson);
-            if (isAlsoOpenElsewhere && toldOfOtherWorkbook.add(lesson)) {
+            unwrittenLessons.remove(lesson);
+            if (isAlsoOpenElsewhere && warnedOfOtherWorkbook.add(lesson)) {
                 screen.showEvent(Page.of(Span.faint(Message.of(
                         "This exercise is also in use in another workbook. Later, /restore runs the lines of the workbook in which you typed last. The lines of the other one are kept in {0}.",
                         files.get().track(lesson)))));

@@ -79,7 +79,7 @@ class FourthReleaseDataTest {
 
         assertThat(progressSummary.lesson(WRITE.toString()).orElseThrow().status())
                 .isEqualTo(ProgressSummary.LessonStatus.PASSED);
-        assertThat(progressSummary.latest()).contains(RETRY.toString());
+        assertThat(progressSummary.latestLesson()).contains(RETRY.toString());
         assertThat(progressSummary.quizAnswers())
                 .extracting(QuizAnswer::lesson, QuizAnswer::question, QuizAnswer::option, QuizAnswer::isRight)
                 .containsExactly(tuple(WRITE, "any-version", 2, false));

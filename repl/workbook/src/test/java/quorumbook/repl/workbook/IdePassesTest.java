@@ -28,6 +28,6 @@ class IdePassesTest {
         ProgressSummary.Lesson passed = new ProgressSummary.Lesson(0, 0, ProgressSummary.LessonStatus.PASSED, 1, 0);
         assertThat(progress.summary().lesson("zookeeper/lock")).contains(passed);
         assertThat(ProgressSummary.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
-        assertThat(ProgressSummary.of(journal.read()).latest()).contains("zookeeper/tree");
+        assertThat(ProgressSummary.of(journal.read()).latestLesson()).contains("zookeeper/tree");
     }
 }

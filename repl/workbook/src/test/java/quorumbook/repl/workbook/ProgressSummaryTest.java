@@ -17,7 +17,7 @@ class ProgressSummaryTest {
     @Test
     void nobodyKnowsALessonThatWasNeverOpened() {
         assertThat(ProgressSummary.of(List.of()).lesson("zookeeper/tree")).isEmpty();
-        assertThat(ProgressSummary.of(List.of()).latest()).isEmpty();
+        assertThat(ProgressSummary.of(List.of()).latestLesson()).isEmpty();
     }
 
     @Test

@@ -138,7 +138,9 @@ class ReadingTest {
                     .allSatisfy(
                             text -> assertThat(text).contains("/task details").doesNotContain("It waits"));
             assertThat(Reading.details(open.lesson())).contains("## Details of the check\n\nIt waits for /shop.");
-            assertThat(TaskText.rules(lesson)).startsWith("Build it.").doesNotContain("details", "It waits");
+            assertThat(TaskText.withoutCheckDetails(lesson))
+                    .startsWith("Build it.")
+                    .doesNotContain("details", "It waits");
             assertThat(new TaskText(open.lesson(), "BSolution", "BTest", List.of()).markdown())
                     .endsWith("It waits for /shop.")
                     .doesNotContain("/task");

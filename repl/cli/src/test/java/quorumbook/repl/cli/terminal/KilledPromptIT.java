@@ -140,7 +140,7 @@ class KilledPromptIT {
     private ProgressSummary.Lesson standing() throws IOException {
         ProgressSummary progressSummary = ProgressSummary.of(
                 Journal.at(folder.resolve("data").resolve("progress.journal")).read());
-        assertThat(progressSummary.latest()).hasValue(EXERCISE);
+        assertThat(progressSummary.latestLesson()).hasValue(EXERCISE);
         return progressSummary.lesson(EXERCISE).orElseThrow();
     }
 

@@ -32,7 +32,7 @@ final class NavigationCommands {
         if (workbook.playground().isPresent()) {
             Page left = leavePlayground(workbook);
             return Reply.done(
-                    left.then(navigator.hasOpened() ? workbook.lesson().page() : navigator.resume()));
+                    left.then(navigator.hasOpenedLesson() ? workbook.lesson().page() : navigator.resume()));
         }
         return Reply.done(navigator
                 .back()
@@ -74,7 +74,7 @@ final class NavigationCommands {
     }
 
     static Reply exit(Workbook workbook) {
-        String message = workbook.navigator().hasOpened()
+        String message = workbook.navigator().hasOpenedLesson()
                 ? Message.of(
                         "Goodbye. Next time you continue at {0}.",
                         workbook.lesson().id())
