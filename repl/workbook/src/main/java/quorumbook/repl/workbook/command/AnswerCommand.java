@@ -54,14 +54,14 @@ final class AnswerCommand implements CommandHandler<Workbook> {
                 yield reply;
             }
             case MINE -> {
-                String own = workbook.programs()
+                String learnerCode = workbook.programs()
                         .of(before)
                         .filter(LearnerProgram::hasOwnCode)
                         .map(program -> program.saved().text())
                         .orElse("");
-                yield own.isBlank()
+                yield learnerCode.isBlank()
                         ? Reply.refused(Message.of("You have no saved code from {0}.", before.name()))
-                        : continueWith(workbook, own);
+                        : continueWith(workbook, learnerCode);
             }
             default -> Reply.refused("Type /answer previous or /answer mine. /help answer explains them.");
         };

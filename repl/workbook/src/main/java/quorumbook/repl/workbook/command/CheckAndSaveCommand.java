@@ -111,7 +111,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
             Callable<Optional<String>> checkedWork)
             throws Exception {
         OpenLesson lesson = workbook.lesson();
-        boolean repeats = CheckCommand.repeatsLastReport(lesson.session(), arguments);
+        boolean repeatsLastReport = CheckCommand.repeatsLastReport(lesson.session(), arguments);
         LabChecks lab = lesson.session().exercise();
         lesson.session().attempt().runner().requestExtendedCheck(asksForExtended(arguments));
         Reply reply = CheckCommand.check(lesson.session(), arguments, warnings);
@@ -122,7 +122,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
                 .then(workbook.openProgram().map(LearnerProgram::editedNote).orElse(Page.empty()))
                 .then(report.isSolved() ? DueDates.extendedReminder(workbook, lesson.id()) : Page.empty());
         // The work is empty if the learner solved the exercise with an external program.
-        Optional<String> work = repeats
+        Optional<String> work = repeatsLastReport
                 ? Optional.empty()
                 : checkedWork.call().map(text -> lesson.handIn().noteVerdict(text, report));
         if (work.isPresent()) {

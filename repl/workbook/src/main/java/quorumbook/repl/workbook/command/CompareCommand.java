@@ -81,9 +81,9 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .orElse(0L);
         RecordedAnswers answers = RecordedAnswers.of(content, id);
         Page.Builder page = Page.builder();
-        Optional<String> own = solution.map(text -> passedVersion(workbook, content.lesson(id), lab, text));
+        Optional<String> learnerCode = solution.map(text -> passedVersion(workbook, content.lesson(id), lab, text));
         page.line(Span.title("Your solution"));
-        own.ifPresentOrElse(
+        learnerCode.ifPresentOrElse(
                 code -> page.verbatim(Tone.CODE, code),
                 () -> page.line(
                         Span.faint("It is not stored here, because you solved the exercise outside this prompt.")));
@@ -92,14 +92,15 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 lab,
                 content.syllabus().showsAnswers() ? answers.right() : List.of(),
                 seed);
-        page.page(others(others, own, limit, content.syllabus().shortName(id)));
+        page.page(otherSolutionsPage(
+                others, learnerCode, limit, content.syllabus().shortName(id)));
         if (lab.programs() > 0) {
             Optional<History> model =
                     answers.named(OtherSolution.modelName(lab, seed)).flatMap(RecordedAnswers::history);
             Page missing = Page.of(Span.faint(
                     "No history of your pass is stored. After another /check, this shows what your program survived."));
             page.gap()
-                    .page(history.map(passed -> survived(ProgramComparison.of(passed, model)))
+                    .page(history.map(passed -> passedCasesPage(ProgramComparison.of(passed, model)))
                             .orElse(missing));
         }
         return page.build();
@@ -109,8 +110,8 @@ final class CompareCommand implements CommandHandler<Workbook> {
     private static String passedVersion(Workbook workbook, Lesson lesson, Lab lab, String solution) {
         String code = SubmittedProgram.of(solution).code();
         List<String> inputs = new InputReader(workbook.session().interpreters()::isUnfinished).split(code);
-        List<String> own = lab.programs() > 0 ? inputs : ownWork(lesson, EndMarks.read(code, inputs));
-        List<String> current = ParsedInput.withoutReplaced(own, lab.programs() > 0);
+        List<String> learnerCode = lab.programs() > 0 ? inputs : ownWork(lesson, EndMarks.read(code, inputs));
+        List<String> current = ParsedInput.withoutReplaced(learnerCode, lab.programs() > 0);
         return current.equals(inputs)
                 ? (lab.programs() > 0 ? withoutHeader(lab, code) : OtherSolution.code(code))
                 : InputReader.write(current).stripTrailing();
@@ -123,16 +124,16 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .flatMap(source -> InputReader.FOR_VALID_JAVA.split(source).stream())
                 .map(CompareCommand::withoutPunctuation)
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<ParsedInput> own = new ArrayList<>();
-        List<ParsedInput> ofExamples = new ArrayList<>();
+        List<ParsedInput> learnerCode = new ArrayList<>();
+        List<ParsedInput> exampleInputs = new ArrayList<>();
         for (RecordedInput input : inputs) {
             boolean isExample = examples.remove(withoutPunctuation(input.text()));
             if (!input.has(Fact.Failed.class)) {
-                (isExample ? ofExamples : own).add(ParsedInput.of(input.text()));
+                (isExample ? exampleInputs : learnerCode).add(ParsedInput.of(input.text()));
             }
         }
-        own.addAll(0, ParsedInput.neededBy(own, ofExamples));
-        return ParsedInput.texts(own);
+        learnerCode.addAll(0, ParsedInput.neededBy(learnerCode, exampleInputs));
+        return ParsedInput.texts(learnerCode);
     }
 
     /** Normalises an input for comparison, because storing it may have added a semicolon, or braces around the name of a given value. */
@@ -146,7 +147,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 .strip();
     }
 
-    private static Page survived(ProgramComparison comparison) {
+    private static Page passedCasesPage(ProgramComparison comparison) {
         List<String> header = List.of(
                 Message.of("situation"),
                 Message.of("cases passed"),
@@ -164,7 +165,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         return Page.builder()
                 .line(Span.title("What your program survived"))
                 .table(header.subList(0, columns), rows)
-                .line(Span.faint(aboutRequests(comparison)))
+                .line(Span.faint(requestCountsNote(comparison)))
                 .build();
     }
 
@@ -172,7 +173,7 @@ final class CompareCommand implements CommandHandler<Workbook> {
         return Span.plain(count.map(String::valueOf).orElse("-"));
     }
 
-    private static String aboutRequests(ProgramComparison comparison) {
+    private static String requestCountsNote(ProgramComparison comparison) {
         if (!comparison.hasRequests()) {
             return "The history of your pass has no request counts, so none are compared.";
         }
@@ -181,11 +182,13 @@ final class CompareCommand implements CommandHandler<Workbook> {
                 : "Requests are counted in the undisturbed cases. This copy has no such counts for the model answer.";
     }
 
-    private static Page others(List<OtherSolution> all, Optional<String> own, int limit, String lesson) {
+    private static Page otherSolutionsPage(
+            List<OtherSolution> all, Optional<String> learnerCode, int limit, String lesson) {
         Page.Builder page = Page.builder();
         List<OtherSolution> others = new ArrayList<>();
         for (OtherSolution each : all) {
-            if (own.isPresent() && each.code().map(CompareCommand::compact).equals(own.map(CompareCommand::compact))) {
+            if (learnerCode.isPresent()
+                    && each.code().map(CompareCommand::compact).equals(learnerCode.map(CompareCommand::compact))) {
                 page.markdown(each.advice());
             } else {
                 others.add(each);

@@ -39,13 +39,13 @@ final class CoreCommand implements CommandHandler<Workbook> {
         return Reply.done(Page.builder()
                 .table(List.of(), rows)
                 .gap()
-                .page(length(syllabus))
+                .page(durationNote(syllabus))
                 .page(legend(workbook))
                 .build());
     }
 
     /** The estimated total time of the core path. Empty unless every lesson of the path has an estimate. */
-    private static Page length(Syllabus syllabus) {
+    private static Page durationNote(Syllabus syllabus) {
         if (syllabus.corePath().stream().anyMatch(entry -> entry.minutes().isEmpty())) {
             return Page.empty();
         }

@@ -34,9 +34,9 @@ final class DueDates {
         List<DueDate> dates = workbook.classroom().dueDates().stream()
                 .filter(each -> isShown(each, now))
                 .toList();
-        Set<String> others = new TreeSet<>(workbook.classroom().storedExercises());
-        dates.forEach(date -> date.exercises().forEach(others::remove));
-        if (dates.isEmpty() && others.isEmpty()) {
+        Set<String> otherStoredExercises = new TreeSet<>(workbook.classroom().storedExercises());
+        dates.forEach(date -> date.exercises().forEach(otherStoredExercises::remove));
+        if (dates.isEmpty() && otherStoredExercises.isEmpty()) {
             return Page.empty();
         }
         Page.Builder page = Page.builder().line(Span.title("Your class's assignments"));
@@ -52,7 +52,7 @@ final class DueDates {
             }
         }
         Map<String, List<String>> byState = new TreeMap<>();
-        for (String id : others) {
+        for (String id : otherStoredExercises) {
             byState.computeIfAbsent(state(workbook, id), any -> new ArrayList<>())
                     .add(id);
         }

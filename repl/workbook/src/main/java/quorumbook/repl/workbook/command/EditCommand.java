@@ -124,13 +124,13 @@ final class EditCommand implements CommandHandler<Workbook> {
     }
 
     /** Edits a configuration file. If the exercise gives the learner a folder, a relative path is resolved against it. */
-    private static Reply editSettings(Workbook workbook, Path typed) throws IOException, InterruptedException {
+    private static Reply editSettings(Workbook workbook, Path typedPath) throws IOException, InterruptedException {
         // Wait first, because a new attempt empties its folder while it is being prepared.
         workbook.session().awaitReady();
         Path file = Optional.ofNullable(workbook.session().given().values().get("folder"))
                 .filter(folder -> new File(folder).isDirectory())
-                .map(folder -> Path.of(folder).resolve(typed))
-                .orElse(typed);
+                .map(folder -> Path.of(folder).resolve(typedPath))
+                .orElse(typedPath);
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             AtomicFiles.write(file, "");
         }

@@ -22,21 +22,21 @@ import quorumbook.repl.workbook.Workbook;
 /** Chooses which exercises {@code /submit} hands in, and warns about work that has not passed or is left out. */
 final class HandInPlan {
     private final Workbook workbook;
-    private final BiFunction<LessonId, String, Earlier> earlier;
+    private final BiFunction<LessonId, String, EarlierHandIn> compareWithEarlier;
     private final Map<LessonId, String> submissions = new LinkedHashMap<>();
-    private final List<LessonId> unsolved = new ArrayList<>();
-    private final List<LessonId> withheld = new ArrayList<>();
-    private final List<LessonId> leftOut = new ArrayList<>();
-    private final List<LessonId> missing = new ArrayList<>();
-    private final List<LessonId> unchanged = new ArrayList<>();
+    private final List<LessonId> includedUnsolved = new ArrayList<>();
+    private final List<LessonId> withheldToKeepEarlierHandIn = new ArrayList<>();
+    private final List<LessonId> startedButLeftOut = new ArrayList<>();
+    private final List<LessonId> dueWithoutWork = new ArrayList<>();
+    private final List<LessonId> alreadyHandedIn = new ArrayList<>();
 
     /** Solved exercises without a saved solution: solved with an external program, or in the IDE project of an earlier release. */
     private final List<LessonId> withoutSource = new ArrayList<>();
 
-    private final boolean replaces;
+    private final boolean forcesOpenAttempt;
 
     /** How the work that a hand-in would replace compares with the new work. */
-    enum Earlier {
+    enum EarlierHandIn {
         NONE,
         SAME,
         OTHER
@@ -44,18 +44,18 @@ final class HandInPlan {
 
     /**
      * @param exercises the exercises that may be handed in
-     * @param replaces whether the open attempt is handed in even if it may be worth less than an earlier hand-in
-     * @param earlier compares unsolved work with the earlier hand-in
+     * @param forcesOpenAttempt whether the open attempt is handed in even if it may be worth less than an earlier hand-in
+     * @param compareWithEarlier compares unsolved work with the earlier hand-in
      */
     HandInPlan(
             Workbook workbook,
             List<LessonId> exercises,
-            boolean replaces,
-            BiFunction<LessonId, String, Earlier> earlier)
+            boolean forcesOpenAttempt,
+            BiFunction<LessonId, String, EarlierHandIn> compareWithEarlier)
             throws InterruptedException {
         this.workbook = workbook;
-        this.earlier = earlier;
-        this.replaces = replaces;
+        this.compareWithEarlier = compareWithEarlier;
+        this.forcesOpenAttempt = forcesOpenAttempt;
         List<DueDate> dates = workbook.classroom().dueDates();
         Set<String> due = DueDates.dueNow(dates, Instant.now());
         for (LessonId id : exercises) {
@@ -80,21 +80,21 @@ final class HandInPlan {
                 isWanted || workbook.classroom().storedExercises().contains(id.toString())
                         ? work(workbook, id)
                         : Optional.empty();
-        Earlier replaced = work.filter(any -> !isForced(id))
-                .map(text -> earlier.apply(id, text))
-                .orElse(Earlier.NONE);
+        EarlierHandIn comparison = work.filter(any -> !isForced(id))
+                .map(text -> compareWithEarlier.apply(id, text))
+                .orElse(EarlierHandIn.NONE);
         // Do not resend the same work: its generated comments may differ, making it a new and maybe late version.
-        if (replaced == Earlier.SAME) {
-            unchanged.add(id);
-        } else if (isWanted && replaced == Earlier.OTHER) {
-            withheld.add(id);
+        if (comparison == EarlierHandIn.SAME) {
+            alreadyHandedIn.add(id);
+        } else if (isWanted && comparison == EarlierHandIn.OTHER) {
+            withheldToKeepEarlierHandIn.add(id);
         } else if (isWanted && work.isPresent()) {
             submissions.put(id, work.get());
-            unsolved.add(id);
+            includedUnsolved.add(id);
         } else if (isStarted) {
-            leftOut.add(id);
+            startedButLeftOut.add(id);
         } else if (isDue) {
-            missing.add(id);
+            dueWithoutWork.add(id);
         }
     }
 
@@ -125,7 +125,7 @@ final class HandInPlan {
     }
 
     private boolean isForced(LessonId id) {
-        return replaces && isOpen(id);
+        return forcesOpenAttempt && isOpen(id);
     }
 
     /** Whether the submission may replace an earlier hand-in, even one that could be worth more. */
@@ -138,15 +138,17 @@ final class HandInPlan {
     }
 
     boolean hasPassed(LessonId id) {
-        return submissions.containsKey(id) && !unsolved.contains(id);
+        return submissions.containsKey(id) && !includedUnsolved.contains(id);
     }
 
     boolean hasUnchangedWork() {
-        return !unchanged.isEmpty();
+        return !alreadyHandedIn.isEmpty();
     }
 
     boolean omitsOpenAttempt() {
-        return Stream.of(withheld, leftOut, withoutSource).flatMap(List::stream).anyMatch(this::isOpen);
+        return Stream.of(withheldToKeepEarlierHandIn, startedButLeftOut, withoutSource)
+                .flatMap(List::stream)
+                .anyMatch(this::isOpen);
     }
 
     /** Warnings about unsolved and omitted work. {@code command} is the typed command without {@code --replace}. */
@@ -160,7 +162,7 @@ final class HandInPlan {
                                     "{0} has not passed /check. It is included as it is, and may earn only some points, or none.",
                                     id))));
         }
-        for (LessonId id : withheld) {
+        for (LessonId id : withheldToKeepEarlierHandIn) {
             page.line(Span.warning(Message.of(
                             "This attempt at {0} is not handed in. It has not passed /check, and could replace an earlier hand-in that is worth more.",
                             id)))
@@ -183,17 +185,17 @@ final class HandInPlan {
                     Span.code(command + " " + SubmitCommand.REPLACE));
         }
         if (hasUnchangedWork()) {
-            page.line(Span.plain(
-                    Message.of("Your class already has this work, which has not passed /check: {0}.", unchanged)));
+            page.line(Span.plain(Message.of(
+                    "Your class already has this work, which has not passed /check: {0}.", alreadyHandedIn)));
         }
-        if (!leftOut.isEmpty()) {
+        if (!startedButLeftOut.isEmpty()) {
             page.line(Span.warning(Message.of(
                     "This work has not passed /check, and is left out: {0}. To include an exercise, open it with /goto, and type {1} there.",
-                    leftOut, command)));
+                    startedButLeftOut, command)));
         }
-        if (!missing.isEmpty()) {
+        if (!dueWithoutWork.isEmpty()) {
             page.line(Span.warning(
-                    Message.of("Your class also expects {0}, for which this workbook has no work.", missing)));
+                    Message.of("Your class also expects {0}, for which this workbook has no work.", dueWithoutWork)));
         }
         return page.build();
     }

@@ -30,9 +30,9 @@ final class NavigationCommands {
     static Reply back(Workbook workbook) {
         LessonNavigator navigator = workbook.navigator();
         if (workbook.playground().isPresent()) {
-            Page left = leavePlayground(workbook);
-            return Reply.done(
-                    left.then(navigator.hasOpenedLesson() ? workbook.lesson().page() : navigator.resume()));
+            Page playgroundNotice = leavePlayground(workbook);
+            return Reply.done(playgroundNotice.then(
+                    navigator.hasOpenedLesson() ? workbook.lesson().page() : navigator.resume()));
         }
         return Reply.done(navigator
                 .back()

@@ -105,10 +105,10 @@ final class OpenCommand implements CommandHandler<Workbook> {
 
     /** Whether the path is the program file of the open exercise. */
     static boolean isProgram(Workbook workbook, Path file) throws IOException {
-        Optional<Path> own =
+        Optional<Path> programFile =
                 workbook.openProgram().map(program -> program.file().path());
-        boolean bothExist = own.filter(Files::exists).isPresent() && Files.exists(file);
-        return bothExist ? Files.isSameFile(own.get(), file) : own.equals(Optional.of(file));
+        boolean bothExist = programFile.filter(Files::exists).isPresent() && Files.exists(file);
+        return bothExist ? Files.isSameFile(programFile.get(), file) : programFile.equals(Optional.of(file));
     }
 
     /** Prepares to copy the file's code into the learner's program, and registers the file so that failure messages can quote its lines. */

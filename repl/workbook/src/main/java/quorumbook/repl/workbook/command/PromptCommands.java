@@ -33,7 +33,8 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     }
 
     private void registerHandlers() {
-        SubmissionCommands.HANDLERS.forEach((command, handler) -> handlers.put(command, new OnSession(handler)));
+        SubmissionCommands.HANDLERS.forEach(
+                (command, handler) -> handlers.put(command, new SessionHandlerAdapter(handler)));
         handlers.put(Command.NEXT, (any, arguments) -> NavigationCommands.next(workbook));
         handlers.put(Command.BACK, (any, arguments) -> NavigationCommands.back(workbook));
         handlers.put(Command.SKIP, (any, arguments) -> NavigationCommands.skip(workbook));
@@ -63,7 +64,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
                 (any, arguments) -> JoinCommand.reply(workbook.classroom().feedback()));
         handlers.put(Command.LEAVE, new LeaveCommand());
         handlers.put(Command.LANGUAGE, new LanguageCommand());
-        handlers.put(Command.HISTORY, new OnSession(new HistoryCommand()));
+        handlers.put(Command.HISTORY, new SessionHandlerAdapter(new HistoryCommand()));
         handlers.put(Command.CHECK, new CheckAndSaveCommand());
         handlers.put(Command.WEB, web);
         registerCodeHandlers();
@@ -74,15 +75,15 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.ANSWER, new AnswerCommand());
         handlers.put(Command.VARS, new VarsCommand());
         handlers.put(Command.LIST, new ListCommand());
-        handlers.put(Command.DROP, new OnSession(new DropCommand()));
-        handlers.put(Command.JOBS, new OnSession(new JobsCommand()));
+        handlers.put(Command.DROP, new SessionHandlerAdapter(new DropCommand()));
+        handlers.put(Command.JOBS, new SessionHandlerAdapter(new JobsCommand()));
         handlers.put(Command.OPEN, new OpenCommand());
         handlers.put(Command.TRY, new TryCommand());
         handlers.put(Command.WATCH, new WatchCommand());
-        handlers.put(Command.SYSTEM, new OnSession(new SystemCommand()));
+        handlers.put(Command.SYSTEM, new SessionHandlerAdapter(new SystemCommand()));
     }
 
-    private record OnSession(CommandHandler<AttemptSession> handler) implements CommandHandler<Workbook> {
+    private record SessionHandlerAdapter(CommandHandler<AttemptSession> handler) implements CommandHandler<Workbook> {
         @Override
         public Reply run(Workbook workbook, CommandArguments arguments) throws Exception {
             return handler.run(workbook.session(), arguments);

@@ -22,7 +22,7 @@ final class PromptCompleter {
     /** Matches the beginning of a given value's name before the cursor, such as {@code $ro} or <code>${ro</code>, even inside a word. */
     private static final Pattern NAME = Pattern.compile("\\$(\\{?)([A-Za-z][A-Za-z0-9]*)?$");
 
-    private static final Set<String> TAKE_A_TOPIC = Set.of("--topic", "--topic-list", "--input-topic");
+    private static final Set<String> TOPIC_OPTIONS = Set.of("--topic", "--topic-list", "--input-topic");
     private static final List<String> ZK_SCRIPTS = List.of("zkServer.sh", "zkSnapShotToolkit.sh", "zkTxnLogToolkit.sh");
 
     private final Workbook workbook;
@@ -186,7 +186,7 @@ final class PromptCompleter {
     private static boolean wantsTopic(List<String> typed) {
         String option = typed.get(typed.size() - 1);
         int type = typed.lastIndexOf("--entity-type");
-        return TAKE_A_TOPIC.contains(option)
+        return TOPIC_OPTIONS.contains(option)
                 || option.equals("--entity-name")
                         && type >= 0
                         && typed.get(type + 1).equals("topics");

@@ -156,23 +156,25 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         Command command = named.get();
         CommandArguments line = new CommandArguments(input.replaceFirst("/\\s*", "/"));
         CommandArguments arguments = new CommandArguments(line.rest());
-        if (CommandWords.asksForHelp(command, arguments)) {
+        if (CommandArgumentValidator.asksForHelp(command, arguments)) {
             return dispatcher.submit("/help " + command.word());
         }
         Optional<String> refusal = workbook.screen().isAttended()
-                ? commands.refusal(command).or(() -> CommandWords.refusal(command, arguments, workbook))
+                ? commands.refusal(command).or(() -> CommandArgumentValidator.refusal(command, arguments, workbook))
                 : Optional.empty();
         if (refusal.isPresent()) {
             workbook.screen().show(Page.of(Span.bad(refusal.get())));
             return InputResult.FAILED;
         }
         String expanded = Shorthand.expand(command, line, workbook.session());
-        Optional<String> meant = JobOrServer.choose(command, arguments, expanded, workbook.session());
-        if (meant.isEmpty()) {
+        Optional<String> chosenLines = JobOrServer.choose(command, arguments, expanded, workbook.session());
+        if (chosenLines.isEmpty()) {
             workbook.screen().show(Page.of(Span.plain("Nothing was stopped.")));
             return InputResult.FAILED;
         }
-        return meant.get().equals(expanded) ? dispatcher.submit(expanded) : dispatcher.submitAll(meant.get());
+        return chosenLines.get().equals(expanded)
+                ? dispatcher.submit(expanded)
+                : dispatcher.submitAll(chosenLines.get());
     }
 
     private InputResult runAndAdvanceOffer(String text, Function<String, InputResult> run) {

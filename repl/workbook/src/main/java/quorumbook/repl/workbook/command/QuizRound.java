@@ -26,7 +26,7 @@ final class QuizRound {
     private static final String QUIT = "q";
 
     private final Workbook workbook;
-    private int answered;
+    private int answeredCount;
     private int right;
 
     /** A command that was typed instead of an answer. It ends the round, and then runs. */
@@ -61,27 +61,29 @@ final class QuizRound {
     /** Asks one question, and returns whether the learner answered. */
     private boolean ask(Quizzes.Item item, String heading) {
         Question question = item.question().withTexts(Translator.current()::markdown);
-        List<Question.Option> shown = new ArrayList<>(question.options());
-        Collections.shuffle(shown);
+        List<Question.Option> shuffledOptions = new ArrayList<>(question.options());
+        Collections.shuffle(shuffledOptions);
         workbook.screen()
                 .show(Page.builder()
                         .gap()
                         .line(Span.title(heading))
                         .markdown(question.text())
                         .gap()
-                        .options(shown.stream().map(Question.Option::text).toList())
+                        .options(shuffledOptions.stream()
+                                .map(Question.Option::text)
+                                .toList())
                         .gap()
                         .build());
-        Optional<Question.Option> chosen = choice(shown.size()).map(shown::get);
+        Optional<Question.Option> chosen = choice(shuffledOptions.size()).map(shuffledOptions::get);
         chosen.ifPresent(option -> {
             workbook.quizzes().answer(item, question.options().indexOf(option));
-            answered++;
+            answeredCount++;
             right += option.isRight() ? 1 : 0;
             Page failure = question.recording()
-                    .map(claimed -> failure(item.lesson(), claimed))
+                    .map(reference -> failure(item.lesson(), reference))
                     .orElse(Page.empty());
             // Show both as one page, so that a long failure is paged and does not scroll the explanation away.
-            workbook.screen().show(explanation(option, shown).then(failure));
+            workbook.screen().show(explanation(option, shuffledOptions).then(failure));
         });
         return chosen.isPresent();
     }
@@ -108,25 +110,29 @@ final class QuizRound {
                 .filter(text -> command.isEmpty() && !text.equalsIgnoreCase(QUIT));
     }
 
-    private static Page explanation(Question.Option chosen, List<Question.Option> shown) {
-        Question.Option right =
-                shown.stream().filter(Question.Option::isRight).findFirst().orElseThrow();
-        Part.Options options =
-                new Part.Options(shown.stream().map(Question.Option::text).toList());
+    private static Page explanation(Question.Option chosen, List<Question.Option> shuffledOptions) {
+        Question.Option right = shuffledOptions.stream()
+                .filter(Question.Option::isRight)
+                .findFirst()
+                .orElseThrow();
+        Part.Options options = new Part.Options(
+                shuffledOptions.stream().map(Question.Option::text).toList());
         Page.Builder page = Page.builder()
-                .page(new Page(List.of(new Part.Choice(options, shown.indexOf(chosen), shown.indexOf(right)))))
+                .page(new Page(List.of(
+                        new Part.Choice(options, shuffledOptions.indexOf(chosen), shuffledOptions.indexOf(right)))))
                 .line(chosen.isRight() ? Span.good("✓ That is right.") : Span.bad("✗ That is not right."))
                 .markdown(chosen.explanation());
         if (!chosen.isRight()) {
-            page.line(Span.good(Message.of("The right answer is {0}.", Part.Options.label(shown.indexOf(right)))))
+            page.line(Span.good(
+                            Message.of("The right answer is {0}.", Part.Options.label(shuffledOptions.indexOf(right)))))
                     .markdown(right.explanation());
         }
         return page.build();
     }
 
     /** Shows the recorded failure that a question refers to. Without recordings, as in the student edition, only the check is named. */
-    private Page failure(LessonId lesson, Question.RecordedFailure claimed) {
-        Optional<Report> recorded = recorded(lesson, claimed);
+    private Page failure(LessonId lesson, Question.RecordedFailure reference) {
+        Optional<Report> recorded = recordedReport(lesson, reference);
         if (recorded.isPresent()) {
             String title = Message.of("How a solution with the mistake in this question failed on real servers");
             Page run = Verdicts.claims(recorded.get());
@@ -136,15 +142,15 @@ final class QuizRound {
         }
         return workbook.content().lab(lesson).stream()
                 .flatMap(lab -> lab.checksWithExtended().stream())
-                .filter(check -> check.id().equals(claimed.check()))
+                .filter(check -> check.id().equals(reference.check()))
                 .findFirst()
                 .map(check -> Page.of(Span.faint(Message.of("On real servers, this check fails: {0}", check.claim()))))
                 .orElse(Page.empty());
     }
 
-    private Optional<Report> recorded(LessonId lesson, Question.RecordedFailure claimed) {
+    private Optional<Report> recordedReport(LessonId lesson, Question.RecordedFailure reference) {
         try {
-            return RecordedAnswers.of(workbook.content(), lesson).failure(claimed);
+            return RecordedAnswers.of(workbook.content(), lesson).failure(reference);
         } catch (ProofException e) {
             LoggerFactory.getLogger(QuizRound.class).warn("The answers of {} cannot be read.", lesson, e);
             return Optional.empty();
@@ -152,12 +158,12 @@ final class QuizRound {
     }
 
     private Page summary() {
-        if (answered == 0) {
+        if (answeredCount == 0) {
             return Page.empty();
         }
         return Page.builder()
                 .gap()
-                .line(Span.strong(Message.of("You got {0} of {1} right.", right, answered)))
+                .line(Span.strong(Message.of("You got {0} of {1} right.", right, answeredCount)))
                 .page(ReviewCommand.nextReviewNote(workbook.quizzes()))
                 .build();
     }

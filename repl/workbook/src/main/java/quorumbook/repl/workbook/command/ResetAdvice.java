@@ -19,8 +19,8 @@ import quorumbook.repl.page.Span;
  * only existing observations of the servers.
  */
 final class ResetAdvice {
-    private final Set<String> shown = new HashSet<>();
-    private Optional<Attempt> shownIn = Optional.empty();
+    private final Set<String> shownReasons = new HashSet<>();
+    private Optional<Attempt> advisedAttempt = Optional.empty();
     private Instant lastChange = Instant.MIN;
 
     /** Records that a command has acted on servers, so that earlier observations are ignored. */
@@ -31,7 +31,7 @@ final class ResetAdvice {
     /** Shows the reason again after a verdict or a hint, which would otherwise suggest that the attempt can still be repaired. */
     void repeatUnlessSolved(AttemptSession session) {
         if (session.latestReport().filter(Report::isSolved).isEmpty()) {
-            shown.clear();
+            shownReasons.clear();
             show(session);
         }
     }
@@ -42,15 +42,15 @@ final class ResetAdvice {
         if (attempt.isEmpty() || !session.hasExercise()) {
             return;
         }
-        if (!attempt.equals(shownIn)) {
-            shownIn = attempt;
-            shown.clear();
+        if (!attempt.equals(advisedAttempt)) {
+            advisedAttempt = attempt;
+            shownReasons.clear();
         }
         Optional<Observation> settled = session.observation()
                 .filter(seen -> seen.at().isAfter(lastChange))
                 .filter(seen -> Settling.isOver(attempt.get().cluster().spec(), seen));
         ResetReasons.of(attempt.get(), settled)
-                .filter(shown::add)
+                .filter(shownReasons::add)
                 .ifPresent(reason -> session.screen()
                         .show(Page.of(
                                 Span.warning(Texts.of("{0} ", reason)),

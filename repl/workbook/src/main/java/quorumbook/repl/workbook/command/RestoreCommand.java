@@ -48,8 +48,8 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         private final Workbook workbook;
         private final List<RecordedInput> inputs;
         private final boolean isQuiet;
-        private int done;
-        private int failed;
+        private int completedCount;
+        private int failedCount;
 
         Replay(Workbook workbook, List<RecordedInput> inputs, boolean isQuiet) {
             this.workbook = workbook;
@@ -59,17 +59,19 @@ final class RestoreCommand implements CommandHandler<Workbook> {
 
         @Override
         public Optional<String> next() {
-            if (done == inputs.size()) {
+            if (completedCount == inputs.size()) {
                 if (isQuiet) {
                     workbook.screen().idle();
                     workbook.screen().show(summary());
                 }
                 return Optional.empty();
             }
-            String input = inputs.get(done).text();
+            String input = inputs.get(completedCount).text();
             if (isQuiet) {
                 workbook.screen()
-                        .mute(Message.of("restoring line {0} of {1}; Ctrl-C stops this line", done + 1, inputs.size()));
+                        .mute(Message.of(
+                                "restoring line {0} of {1}; Ctrl-C stops this line",
+                                completedCount + 1, inputs.size()));
             } else {
                 workbook.screen()
                         .show(Page.builder().verbatim(Tone.CODE, "> " + input).build());
@@ -79,7 +81,7 @@ final class RestoreCommand implements CommandHandler<Workbook> {
 
         @Override
         public Optional<Duration> stopAfter() {
-            return inputs.get(done)
+            return inputs.get(completedCount)
                     .facts(Fact.Stopped.class)
                     .map(Fact.Stopped::runTime)
                     .findFirst();
@@ -88,16 +90,18 @@ final class RestoreCommand implements CommandHandler<Workbook> {
         @Override
         public void ended(InputResult turn) {
             workbook.screen().unmute();
-            failed += turn == InputResult.FAILED && stopAfter().isEmpty() ? 1 : 0;
-            done++;
+            failedCount += turn == InputResult.FAILED && stopAfter().isEmpty() ? 1 : 0;
+            completedCount++;
         }
 
         private Page summary() {
             Page.Builder page = Page.builder()
-                    .line(Span.good(Message.of("Your lines have run again ({0}). /history lists them.", done)));
-            if (failed > 0) {
+                    .line(Span.good(
+                            Message.of("Your lines have run again ({0}). /history lists them.", completedCount)));
+            if (failedCount > 0) {
                 page.line(Span.faint(Message.of(
-                        "{0} of them failed, perhaps as before. /reset and /restore --verbose show why.", failed)));
+                        "{0} of them failed, perhaps as before. /reset and /restore --verbose show why.",
+                        failedCount)));
             }
             Reading reading = workbook.lesson().reading();
             String name =

@@ -28,7 +28,7 @@ import quorumbook.repl.workbook.program.SourceEdits;
 /** Manages the file that {@code /edit} opens in a lesson without a program. The file has the definitions, and Java that did not compile. */
 final class ScratchFiles {
     /** The session's definitions when each file was last run. */
-    private final Map<Path, List<String>> known = new HashMap<>();
+    private final Map<Path, List<String>> definitionsAtLastRun = new HashMap<>();
 
     /** The initial text of the file. It is usually empty, but a teacher's exercise may provide starter text with commands. */
     static String starter(Workbook workbook) {
@@ -43,8 +43,8 @@ final class ScratchFiles {
         ProgramSource text = before;
         for (String definition : workbook.definitions()) {
             ParsedInput each = ParsedInput.of(definition);
-            boolean isNewer = known.containsKey(file)
-                    ? !known.get(file).contains(definition)
+            boolean isNewer = definitionsAtLastRun.containsKey(file)
+                    ? !definitionsAtLastRun.get(file).contains(definition)
                     : text.declarations().stream().noneMatch(each::redefines);
             text = isNewer ? SourceEdits.with(text, each, List.of(), any -> false) : text;
         }
@@ -58,7 +58,7 @@ final class ScratchFiles {
         if (!Files.exists(file) || !SavedText.read(file).equals(text.text())) {
             AtomicFiles.write(file, text.text());
         }
-        known.put(file, workbook.definitions());
+        definitionsAtLastRun.put(file, workbook.definitions());
     }
 
     /** Runs the file, and then removes the executed inputs from it, so that they do not run again after the next edit. */
@@ -85,7 +85,7 @@ final class ScratchFiles {
         List<String> accepted = workbook.session().typedLines().all().stream()
                 .map(RecordedInput::text)
                 .toList();
-        known.put(file, definitions);
+        definitionsAtLastRun.put(file, definitions);
         Predicate<String> isDefinition =
                 java -> definitions.stream().anyMatch(each -> LessonDefinitions.isWrittenIn(java, each));
         ProgramSource before = parse(workbook, SavedText.read(file));

@@ -16,7 +16,7 @@ import quorumbook.repl.workbook.Workbook;
 
 /** {@code /help} at the prompt. Without an argument, it lists only the commands that the learner needs most here. */
 final class ShortHelpCommand implements CommandHandler<Workbook> {
-    private static final int SHOWN = 10;
+    private static final int MAX_COMMANDS_SHOWN = 10;
     private static final List<Command> PLAYGROUND = List.of(
             Command.CLUSTER,
             Command.WEB,
@@ -74,7 +74,7 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
             commands.addAll(List.of(Command.BACK, Command.WEB));
         }
         commands.addAll(READING);
-        return commands.stream().distinct().limit(SHOWN).sorted().toList();
+        return commands.stream().distinct().limit(MAX_COMMANDS_SHOWN).sorted().toList();
     }
 
     private static List<Command> ofExercise(Lab lab) {

@@ -47,10 +47,10 @@ final class Shorthand {
     /** The name of the only server with that name or number. */
     static Optional<String> server(AttemptSession session, String word) {
         List<NodeSpec> nodes = session.hasLab() ? session.lab().cluster().nodes() : List.of();
-        List<NodeId> meant = nodes.stream()
+        List<NodeId> matchingNodes = nodes.stream()
                 .map(NodeSpec::id)
                 .filter(id -> word.equals(id.toString()) || word.equals(Integer.toString(id.number())))
                 .toList();
-        return meant.size() == 1 ? Optional.of(meant.get(0).toString()) : Optional.empty();
+        return matchingNodes.size() == 1 ? Optional.of(matchingNodes.get(0).toString()) : Optional.empty();
     }
 }

@@ -17,24 +17,24 @@ final class StepOutput implements Consumer<String> {
 
     private static final Pattern ELEMENTS = Pattern.compile("(?<=[\\[{])[^\\[\\]{}\\n]+(?=[\\]}])");
 
-    private final List<String> expected;
-    private final Set<String> missing;
+    private final List<String> expectedTexts;
+    private final Set<String> missingTexts;
     private final Pattern stackFrame;
-    private String latest = "";
+    private String recentOutput = "";
     private OptionalInt failingLine = OptionalInt.empty();
 
     /** @param fileName the name of the program's file */
-    StepOutput(List<String> expected, String fileName) {
-        this.expected = expected;
-        this.missing = new LinkedHashSet<>(expected);
+    StepOutput(List<String> expectedTexts, String fileName) {
+        this.expectedTexts = expectedTexts;
+        this.missingTexts = new LinkedHashSet<>(expectedTexts);
         this.stackFrame = Pattern.compile("(?m)\\bat .*\\(" + Pattern.quote(fileName) + ":(\\d{1,9})\\)$");
     }
 
     @Override
     public synchronized void accept(String text) {
-        latest = latest.substring(Math.max(0, latest.length() - KEPT_CHARACTERS)) + text;
-        missing.removeIf(this::hasAppeared);
-        Matcher frame = stackFrame.matcher(latest);
+        recentOutput = recentOutput.substring(Math.max(0, recentOutput.length() - KEPT_CHARACTERS)) + text;
+        missingTexts.removeIf(this::hasAppeared);
+        Matcher frame = stackFrame.matcher(recentOutput);
         if (failingLine.isEmpty() && frame.find()) {
             failingLine = OptionalInt.of(Integer.parseInt(frame.group(1)));
         }
@@ -43,7 +43,7 @@ final class StepOutput implements Consumer<String> {
     /** Matches whole words only: an expected 42 is not found in 1042, or in the variable name $42. */
     private boolean hasAppeared(String text) {
         return Pattern.compile("(?<![\\w$])" + Pattern.quote(withSortedElements(text)) + "(?!\\w)")
-                .matcher(withSortedElements(latest))
+                .matcher(withSortedElements(recentOutput))
                 .find();
     }
 
@@ -54,12 +54,12 @@ final class StepOutput implements Consumer<String> {
                         Stream.of(found.group().split(", ", -1)).sorted().collect(Collectors.joining(", "))));
     }
 
-    List<String> expected() {
-        return expected;
+    List<String> expectedTexts() {
+        return expectedTexts;
     }
 
-    synchronized List<String> missing() {
-        return List.copyOf(missing);
+    synchronized List<String> missingTexts() {
+        return List.copyOf(missingTexts);
     }
 
     /** The line number of the program's innermost frame in the first stack trace. */

@@ -45,19 +45,21 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         }
         Path folder = commandArguments.isEmpty() ? FOLDER : commandArguments.path();
         LessonId open = workbook.lesson().id();
-        Predicate<LessonId> hasOwnFile = id -> !toClass && !id.equals(open) && Files.exists(program(folder, id));
+        Predicate<LessonId> hasJavaFile = id -> !toClass && !id.equals(open) && Files.exists(javaFile(folder, id));
         List<LessonId> exercises = workbook.content().exercises().stream()
-                .filter(hasOwnFile.negate())
+                .filter(hasJavaFile.negate())
                 .sorted(Comparator.comparing(id -> !id.equals(open)))
                 .toList();
         HandInPlan plan = new HandInPlan(
                 workbook,
                 exercises,
                 arguments.all().contains(REPLACE),
-                (id, work) -> toClass ? inClass(workbook.classroom(), id, work) : inFile(file(folder, id), work));
+                (id, work) -> toClass
+                        ? compareWithClassHandIn(workbook.classroom(), id, work)
+                        : compareWithFile(file(folder, id), work));
         Page warnings = plan.warnings(("/submit " + commandArguments.text()).strip())
                 .then(toClass && plan.hasUnchangedWork() ? DueDates.offlineNote(workbook) : Page.empty())
-                .then(ownFileNotes(workbook, folder, hasOwnFile));
+                .then(javaFileWarnings(workbook, folder, hasJavaFile));
         if (plan.submissions().isEmpty()) {
             if (plan.hasUnchangedWork() && !plan.omitsOpenAttempt()) {
                 return Reply.done(warnings);
@@ -74,34 +76,34 @@ final class SubmitCommand implements CommandHandler<Workbook> {
         return plan.omitsOpenAttempt() ? Reply.failed(page) : new Reply(page, reply.turn(), reply.scripts());
     }
 
-    private static Page ownFileNotes(Workbook workbook, Path folder, Predicate<LessonId> hasOwnFile) {
+    private static Page javaFileWarnings(Workbook workbook, Path folder, Predicate<LessonId> hasJavaFile) {
         Page.Builder page = Page.builder();
         workbook.content().exercises().stream()
-                .filter(hasOwnFile.and(workbook.progressSummary()::isSolved))
+                .filter(hasJavaFile.and(workbook.progressSummary()::isSolved))
                 .forEach(id -> page.line(Span.warning(Message.of(
                         "Your solution of {0} is not written, because the folder has {1}. To hand in the solution that passed, remove that file and type /submit again.",
-                        id, program(folder, id)))));
+                        id, javaFile(folder, id)))));
         return page.build();
     }
 
-    private static HandInPlan.Earlier inClass(ClassroomLink classroom, LessonId id, String work) {
+    private static HandInPlan.EarlierHandIn compareWithClassHandIn(ClassroomLink classroom, LessonId id, String work) {
         if (!classroom.mayHaveHandedIn(id.toString())) {
-            return HandInPlan.Earlier.NONE;
+            return HandInPlan.EarlierHandIn.NONE;
         }
         if (!classroom.hasStored(id.toString(), work).orElse(false)) {
-            return HandInPlan.Earlier.OTHER;
+            return HandInPlan.EarlierHandIn.OTHER;
         }
         // If another version is still queued, do not report SAME: this work must replace the queued version.
-        return classroom.isQueued(id.toString()) ? HandInPlan.Earlier.NONE : HandInPlan.Earlier.SAME;
+        return classroom.isQueued(id.toString()) ? HandInPlan.EarlierHandIn.NONE : HandInPlan.EarlierHandIn.SAME;
     }
 
     /** Compares the work with an existing file. Never returns {@code SAME}, because writing the same work again does no harm. */
-    private static HandInPlan.Earlier inFile(Path file, String work) {
+    private static HandInPlan.EarlierHandIn compareWithFile(Path file, String work) {
         try {
             boolean isOther = Files.isRegularFile(file) && !Submission.isSameWork(SavedText.read(file), work);
-            return isOther ? HandInPlan.Earlier.OTHER : HandInPlan.Earlier.NONE;
+            return isOther ? HandInPlan.EarlierHandIn.OTHER : HandInPlan.EarlierHandIn.NONE;
         } catch (IOException unreadable) {
-            return HandInPlan.Earlier.OTHER;
+            return HandInPlan.EarlierHandIn.OTHER;
         }
     }
 
@@ -117,7 +119,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                         "Cannot write {0} ({1}). Name another folder.", file, Submission.describeFailure(e)));
             }
             page.page(GraderWarnings.warning(workbook.content(), each.getKey(), each.getValue()));
-            Path program = program(folder, each.getKey());
+            Path program = javaFile(folder, each.getKey());
             if (Files.exists(program)) {
                 page.line(Span.warning(Message.of("{0} is there as well. Hand in one of the two.", program)));
             }
@@ -177,7 +179,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     /** The learner's own Java file for the exercise. If the {@code .jsh} file exists too, a grader accepts neither, as it cannot choose. */
-    private static Path program(Path folder, LessonId exercise) {
+    private static Path javaFile(Path folder, LessonId exercise) {
         return folder.resolve(exercise.track()).resolve(exercise.name() + ".java");
     }
 

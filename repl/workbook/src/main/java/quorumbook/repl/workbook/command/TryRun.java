@@ -43,9 +43,9 @@ final class TryRun implements Reply.Scripts {
     private final AttemptSession session;
     private final MutedScreen screen;
     private final LearnerProgram program;
-    private final List<TryStep> english;
-    private final List<TryStep> translated;
-    private final Deque<Integer> remaining;
+    private final List<TryStep> englishSteps;
+    private final List<TryStep> translatedSteps;
+    private final Deque<Integer> remainingSteps;
     private Optional<StepOutput> output = Optional.empty();
     private boolean hasFailed;
     private boolean isStartingServers;
@@ -55,11 +55,12 @@ final class TryRun implements Reply.Scripts {
         this.session = workbook.session();
         this.screen = workbook.screen();
         this.program = workbook.openProgram().orElseThrow();
-        this.english = workbook.lesson().reading().linesToTry().orElseThrow().steps();
-        this.translated = LinesToTry.of(workbook.lesson().content())
+        this.englishSteps =
+                workbook.lesson().reading().linesToTry().orElseThrow().steps();
+        this.translatedSteps = LinesToTry.of(workbook.lesson().content())
                 .map(LinesToTry::steps)
-                .orElse(english);
-        this.remaining = new ArrayDeque<>(steps);
+                .orElse(englishSteps);
+        this.remainingSteps = new ArrayDeque<>(steps);
     }
 
     static List<NodeId> serversNotRunning(Attempt attempt) {
@@ -89,11 +90,11 @@ final class TryRun implements Reply.Scripts {
         if (hasFailed) {
             throw new IllegalArgumentException("The run has ended at this step.");
         }
-        if (remaining.isEmpty()) {
+        if (remainingSteps.isEmpty()) {
             screen.show(ending());
             return Optional.empty();
         }
-        return Optional.of(beginStep(remaining.remove()));
+        return Optional.of(beginStep(remainingSteps.remove()));
     }
 
     private String beginStep(int step) throws InterruptedException {
@@ -102,12 +103,12 @@ final class TryRun implements Reply.Scripts {
         }
         screen.show(Page.builder()
                 .gap()
-                .line(Span.title(Message.of("Step {0} of {1}", step + 1, english.size())))
-                .markdown(translated.get(step).text())
+                .line(Span.title(Message.of("Step {0} of {1}", step + 1, englishSteps.size())))
+                .markdown(translatedSteps.get(step).text())
                 .build());
         output = Optional.of(new StepOutput(
-                english.get(step).expectedOutput(), program.file().name()));
-        return english.get(step).lines();
+                englishSteps.get(step).expectedOutput(), program.file().name()));
+        return englishSteps.get(step).lines();
     }
 
     /** Removes the last run's jobs, threads and data. Mutes the screen, so that the jobs' final output does not appear in this run. */
@@ -158,13 +159,14 @@ final class TryRun implements Reply.Scripts {
         }
         if (step.failingLine().isPresent()) {
             showException(step.failingLine().getAsInt());
-        } else if (!hasFailed && !step.missing().isEmpty()) {
+        } else if (!hasFailed && !step.missingTexts().isEmpty()) {
+            screen.show(Page.of(Span.warning(
+                    Message.of("The lesson expects this, and it has not appeared: {0}", step.missingTexts()))));
+        } else if (!hasFailed && !step.expectedTexts().isEmpty()) {
             screen.show(Page.of(
-                    Span.warning(Message.of("The lesson expects this, and it has not appeared: {0}", step.missing()))));
-        } else if (!hasFailed && !step.expected().isEmpty()) {
-            screen.show(Page.of(Span.good(Message.of("The output has what the lesson expects: {0}", step.expected()))));
+                    Span.good(Message.of("The output has what the lesson expects: {0}", step.expectedTexts()))));
         }
-        hasFailed |= step.failingLine().isPresent() || !step.missing().isEmpty();
+        hasFailed |= step.failingLine().isPresent() || !step.missingTexts().isEmpty();
     }
 
     private void awaitJobs(StepOutput step) throws InterruptedException {
@@ -172,7 +174,7 @@ final class TryRun implements Reply.Scripts {
         try {
             Eventually.holds(
                     screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT,
-                    () -> step.missing().isEmpty() || step.failingLine().isPresent() || !hasJobs());
+                    () -> step.missingTexts().isEmpty() || step.failingLine().isPresent() || !hasJobs());
         } finally {
             screen.idle();
         }

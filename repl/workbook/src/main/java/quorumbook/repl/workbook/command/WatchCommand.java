@@ -32,9 +32,10 @@ final class WatchCommand implements CommandHandler<Workbook> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Override
-    public Reply run(Workbook workbook, CommandArguments all) throws Exception {
-        boolean extended = CheckAndSaveCommand.asksForExtended(all) && !Files.isRegularFile(all.path());
-        CommandArguments arguments = extended ? new CommandArguments(all.rest()) : all;
+    public Reply run(Workbook workbook, CommandArguments allArguments) throws Exception {
+        boolean extended =
+                CheckAndSaveCommand.asksForExtended(allArguments) && !Files.isRegularFile(allArguments.path());
+        CommandArguments arguments = extended ? new CommandArguments(allArguments.rest()) : allArguments;
         Optional<LearnerProgram> program = workbook.openProgram();
         if (arguments.isEmpty() && program.isEmpty()) {
             return Reply.refused("Which file? /watch my-answer.jsh");
@@ -54,11 +55,11 @@ final class WatchCommand implements CommandHandler<Workbook> {
             if (watched.isProgram) {
                 Page summary = workbook.lesson().programSummary();
                 String first = watched.text();
-                watched.latest = program.orElseThrow().hasOwnCode() ? "" : first;
+                watched.latestText = program.orElseThrow().hasOwnCode() ? "" : first;
                 workbook.screen().show(summary);
             } else if (program.isPresent() && EditCommand.createIfMissing(workbook, file)) {
                 workbook.screen().show(Page.of(Span.plain(Message.of("Created {0}. Write your program there.", file))));
-                watched.latest = watched.text();
+                watched.latestText = watched.text();
             }
         } catch (IOException e) {
             return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
@@ -72,7 +73,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
         private final Path file;
         private final boolean isProgram;
         private final String check;
-        private String latest = "";
+        private String latestText = "";
         private boolean unreadable;
 
         WatchedFile(Workbook workbook, Path file, boolean isProgram, String check) {
@@ -92,36 +93,36 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 // Do not reset, so that the attempt keeps its predictions and topics.
                 return Optional.of(check);
             }
-            long lines = JavaSources.of(latest)
+            long lines = JavaSources.of(latestText)
                     .filter(JavaSources::isMarked)
                     .map(sources -> sources.files().get(0).text())
-                    .orElse(latest)
+                    .orElse(latestText)
                     .lines()
                     .count();
             workbook.screen()
                     .show(Page.of(
                             Span.faint(Message.of("{0}, {1} lines, from the exercise's beginning:", file, lines))));
             workbook.navigator().reset();
-            OpenCommand.beforeRunning(workbook, file, latest);
-            return Optional.of(latest + "\n" + check + "\n");
+            OpenCommand.beforeRunning(workbook, file, latestText);
+            return Optional.of(latestText + "\n" + check + "\n");
         }
 
         /** Whether the file compiles. Shows errors without resetting the attempt, because an IDE also autosaves unfinished code. */
         private boolean compiles() throws InterruptedException {
             if (workbook.openProgram().isPresent()) {
-                List<CompileProblem> errors = OpenCommand.errors(workbook, file, latest);
+                List<CompileProblem> errors = OpenCommand.errors(workbook, file, latestText);
                 workbook.lesson().noteCompilation(errors.isEmpty());
                 if (!errors.isEmpty()) {
                     workbook.screen().show(CompileErrors.page(errors));
                 }
                 return errors.isEmpty();
             }
-            if (JavaSources.of(latest).filter(JavaSources::isMarked).isEmpty()) {
+            if (JavaSources.of(latestText).filter(JavaSources::isMarked).isEmpty()) {
                 return true;
             }
             workbook.session().awaitReady();
             String sources = new InputReader(workbook.session().interpreters()::isUnfinished)
-                    .split(latest)
+                    .split(latestText)
                     .get(0);
             Evaluation evaluation = workbook.session().interpreters().evaluateSilently(sources);
             if (evaluation.hadNoEffect()) {
@@ -141,18 +142,21 @@ final class WatchCommand implements CommandHandler<Workbook> {
                                     ? "watching {0}: save it to run it, Ctrl-C ends"
                                     : "there is no {0}: save it to run it, Ctrl-C ends",
                             isProgram ? String.valueOf(file.getFileName()) : file));
-            Optional<String> unchanged = Optional.of(latest);
+            Optional<String> unchanged = Optional.of(latestText);
             Optional<String> seen = unchanged;
             while (seen.equals(unchanged)) {
                 seen = Eventually.look(
-                                POLL_TIMEOUT, POLL_INTERVAL, this::textUnlessEnter, now -> !now.equals(unchanged))
+                                POLL_TIMEOUT,
+                                POLL_INTERVAL,
+                                this::textUnlessEnterPressed,
+                                now -> !now.equals(unchanged))
                         .value();
             }
-            latest = seen.orElse(latest);
+            latestText = seen.orElse(latestText);
             return seen.isPresent();
         }
 
-        private Optional<String> textUnlessEnter() {
+        private Optional<String> textUnlessEnterPressed() {
             boolean opensPage = workbook.screen().takeEnter()
                     && workbook.lesson().offer().line().equals(Optional.of(FailureOffer.COMMAND));
             return opensPage ? Optional.empty() : Optional.of(text());
@@ -163,15 +167,15 @@ final class WatchCommand implements CommandHandler<Workbook> {
             try {
                 String text = SolutionFiles.read(file);
                 unreadable = false;
-                return text.isBlank() ? latest : text;
+                return text.isBlank() ? latestText : text;
             } catch (NotTextException e) {
                 if (!unreadable) {
                     workbook.screen().busy(Message.of("{0}. Ctrl-C ends", e.problem(file.toString(), Message::of)));
                 }
                 unreadable = true;
-                return latest;
+                return latestText;
             } catch (IOException e) {
-                return latest;
+                return latestText;
             }
         }
     }

@@ -83,20 +83,20 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
                 && workbook.screen().isAttended()
                 && !workbook.screen().isInputFromLivePage()
                 && page.get().openInBrowser();
-        Span ofWorkbook =
+        Span workbookIntro =
                 Span.plain(opening ? "Opening the workbook in the browser:" : "Open the workbook in a browser:");
-        Span ofFailure = Span.plain(
+        Span failureIntro = Span.plain(
                 opening ? "Opening the failing case in the browser:" : "Open the failing case in a browser:");
         return Reply.done(Page.builder()
-                .line(showsFailure ? ofFailure : ofWorkbook)
+                .line(showsFailure ? failureIntro : workbookIntro)
                 .verbatim(Tone.CODE, page.get().address().toString())
-                .line(Span.strong(lifetime(workbook)))
+                .line(Span.strong(lifetimeNotice(workbook)))
                 .line(Span.faint("The address works on this machine, or through a forwarded port."))
                 .line(Span.faint("Keep it to yourself: whoever opens it can run code as you."))
                 .build());
     }
 
-    private String lifetime(Workbook workbook) {
+    private String lifetimeNotice(Workbook workbook) {
         if (!workbook.screen().isAttended()) {
             return "The page ends with the last line of this script.";
         }

@@ -14,7 +14,7 @@ class StepOutputTest {
         Stream.of("1042\n", "$42 ==> 420\n", "[1] reported: val", "ue 7.5\n", "$3 ==> []\n")
                 .forEach(output);
 
-        assertThat(output.missing()).containsExactly("42");
+        assertThat(output.missingTexts()).containsExactly("42");
     }
 
     @Test
@@ -23,7 +23,7 @@ class StepOutputTest {
 
         output.accept("[1] reported: owns [1, 0]\n[1] reported: stock {plums=8, pears=4}\n");
 
-        assertThat(output.missing()).containsExactly("owns [0]");
+        assertThat(output.missingTexts()).containsExactly("owns [0]");
     }
 
     @Test

@@ -18,7 +18,7 @@ import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 
-class CommandWordsTest extends AtThePrompt {
+class CommandArgumentValidatorTest extends AtThePrompt {
     private final CapturingScreen attended = new CapturingScreen("no");
 
     private void open(String lesson, CapturingScreen on) {
@@ -63,9 +63,9 @@ class CommandWordsTest extends AtThePrompt {
                 assertThat(dialogue.submitAll("/" + command.word() + " --help")).isEqualTo(InputResult.DONE);
                 assertThat(attended.text()).contains(command.description());
                 assertThat(commands.choices(command, new CommandArguments("")))
-                        .allSatisfy(
-                                word -> assertThat(CommandWords.refusal(command, new CommandArguments(word), workbook))
-                                        .isEmpty());
+                        .allSatisfy(word -> assertThat(
+                                        CommandArgumentValidator.refusal(command, new CommandArguments(word), workbook))
+                                .isEmpty());
             }
         }
         assertThat(workbook.session()).isSameAs(before);

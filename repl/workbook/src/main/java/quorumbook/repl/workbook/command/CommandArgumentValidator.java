@@ -10,7 +10,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.workbook.Workbook;
 
 /** Validates the arguments that a person types after a command. Scripts and hand-ins ignore extra arguments, so that old ones still run. */
-final class CommandWords {
+final class CommandArgumentValidator {
     private static final String FILE = "[^-].*";
     private static final List<String> HELP = List.of("--help", "-h");
 
@@ -21,10 +21,10 @@ final class CommandWords {
     private static final List<Command> ON_THE_OPEN_LESSON =
             List.of(Command.CHECK, Command.HINT, Command.ANSWER, Command.RESET, Command.RETRY, Command.SKIP);
 
-    private CommandWords() {}
+    private CommandArgumentValidator() {}
 
     /** A regular expression for the arguments, joined by single spaces. Every command may also be typed without arguments. */
-    private static String accepted(Command command, Workbook workbook) {
+    private static String acceptedPattern(Command command, Workbook workbook) {
         return switch (command) {
             case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
             case LESSONS, QUIZ, HISTORY, TRY -> "\\S+";
@@ -61,7 +61,7 @@ final class CommandWords {
     /** The error message for invalid arguments; empty if the command accepts them. */
     static Optional<String> refusal(Command command, CommandArguments arguments, Workbook workbook) {
         String text = String.join(" ", arguments.all()).replaceFirst("(^| )(//|# ).*", "");
-        if (text.isEmpty() || text.matches(accepted(command, workbook))) {
+        if (text.isEmpty() || text.matches(acceptedPattern(command, workbook))) {
             return Optional.empty();
         }
         Optional<LessonId> lesson = workbook.content()
