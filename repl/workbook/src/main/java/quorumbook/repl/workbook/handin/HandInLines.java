@@ -33,10 +33,10 @@ public final class HandInLines {
     /** A given value with fewer characters is not replaced by its name, because so short a text may occur by chance. */
     private static final int MIN_VALUE_LENGTH = 4;
 
-    private static final Duration LATEST_STOP = Duration.ofSeconds(30);
+    private static final Duration MAX_TIME_BEFORE_STOP = Duration.ofSeconds(30);
 
     /** A tool runs at least this long, because a grader may have to start the tools' JVM, and a consumer has to join its group first. */
-    private static final Duration EARLIEST_STOP_OF_A_TOOL = Duration.ofSeconds(15);
+    private static final Duration MIN_TOOL_TIME_BEFORE_STOP = Duration.ofSeconds(15);
 
     private HandInLines() {}
 
@@ -50,7 +50,7 @@ public final class HandInLines {
     }
 
     static List<RecordedInput> lines(List<RecordedInput> typed, ServerNames servers) {
-        return Waits.insertInto(ScratchVariables.declared(typed)).stream()
+        return Waits.insertInto(ScratchVariables.declareIn(typed)).stream()
                 .map(servers::rewrite)
                 .map(HandInLines::withStop)
                 .toList();
@@ -58,11 +58,12 @@ public final class HandInLines {
 
     private static RecordedInput withStop(RecordedInput line) {
         return line.facts(Fact.Stopped.class)
-                .map(stop -> Collections.min(List.of(stop.runTime(), LATEST_STOP)))
+                .map(stop -> Collections.min(List.of(stop.runTime(), MAX_TIME_BEFORE_STOP)))
                 .map(time -> Language.of(line.text()) == Language.JAVA
                         ? new RecordedInput(EndMarks.markAsStopped(line.text(), time), new Fact.Stopped(time))
                         : new RecordedInput(
-                                line.text(), new Fact.Stopped(Collections.max(List.of(time, EARLIEST_STOP_OF_A_TOOL)))))
+                                line.text(),
+                                new Fact.Stopped(Collections.max(List.of(time, MIN_TOOL_TIME_BEFORE_STOP)))))
                 .findFirst()
                 .orElse(line);
     }
@@ -84,12 +85,12 @@ public final class HandInLines {
             return text;
         }
         List<RecordedInput> lines = lines(typed);
-        List<String> written =
+        List<String> lineTexts =
                 withGivenNames(lines.stream().map(RecordedInput::text).toList(), given);
         return EndMarks.addTo(
                 text,
                 IntStream.range(0, lines.size())
-                        .mapToObj(index -> lines.get(index).withText(written.get(index)))
+                        .mapToObj(index -> lines.get(index).withText(lineTexts.get(index)))
                         .toList());
     }
 
@@ -101,9 +102,9 @@ public final class HandInLines {
         return withGivenNames(typed, given, typed);
     }
 
-    /** @param all the inputs of the whole hand-in, in which a case label may need a constant that {@code typed} declares */
-    public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> all) {
-        RequiredConstants constants = RequiredConstants.of(all.stream()
+    /** @param allInputs the inputs of the whole hand-in, in which a case label may need a constant that {@code typed} declares */
+    public static List<String> withGivenNames(List<String> typed, Map<String, String> given, List<String> allInputs) {
+        RequiredConstants constants = RequiredConstants.of(allInputs.stream()
                 .filter(input -> Language.of(input) == Language.JAVA)
                 .toList());
         Map<String, String> names = new LinkedHashMap<>();
@@ -120,7 +121,7 @@ public final class HandInLines {
                 .map(input -> switch (Language.of(input)) {
                     case ZK, KAFKA -> replaceValues(input, names);
                     case JAVA -> java.rewrite(input, constants);
-                    case COMMAND -> input.startsWith(Waits.FOR_DELETION) ? replaceValues(input, names) : input;
+                    case COMMAND -> input.startsWith(Waits.AWAIT_DELETED_PREFIX) ? replaceValues(input, names) : input;
                     case ZK_SERVER, SHELL -> input;
                 })
                 .toList();

@@ -20,19 +20,19 @@ import quorumbook.repl.input.RequiredConstants;
 final class JavaLiterals {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.$])\\d\\w*+(?!\\.)");
 
-    private final Map<String, String> texts;
-    private final Map<String, String> numbers;
+    private final Map<String, String> expressionsByText;
+    private final Map<String, String> expressionsByNumber;
     private final Pattern value;
 
     /**
-     * @param texts maps each value to find in strings to its expression
-     * @param numbers maps each number literal, in lower case, to its expression
+     * @param expressionsByText maps each value to find in strings to its expression
+     * @param expressionsByNumber maps each number literal, in lower case, to its expression
      */
-    JavaLiterals(Map<String, String> texts, Map<String, String> numbers) {
-        this.texts = texts;
-        this.numbers = numbers;
+    JavaLiterals(Map<String, String> expressionsByText, Map<String, String> expressionsByNumber) {
+        this.expressionsByText = expressionsByText;
+        this.expressionsByNumber = expressionsByNumber;
         // Match escape sequences first, so that the t of an escaped tab is not taken as the start of a value.
-        this.value = Pattern.compile(texts.keySet().stream()
+        this.value = Pattern.compile(expressionsByText.keySet().stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(JavaLiterals::patternFor)
                 .collect(Collectors.joining("|", "\\\\.|", "")));
@@ -44,37 +44,38 @@ final class JavaLiterals {
     }
 
     String rewrite(String java, RequiredConstants constants) {
-        BitSet constant = constants.positionsIn(java);
+        BitSet constantPositions = constants.positionsIn(java);
         StringBuilder result = new StringBuilder();
         for (JavaScanner.Region region : JavaScanner.regions(java)) {
             String text = region.in(java);
-            boolean mayChange = region.isClosed() && !constant.get(region.start());
+            boolean mayChange = region.isClosed() && !constantPositions.get(region.start());
             result.append(
                     switch (region.kind()) {
-                        case CODE -> code(region, java, constant);
-                        case STRING -> mayChange ? expression(text) : text;
-                        case TEXT_BLOCK -> mayChange ? formatted(text) : text;
+                        case CODE -> rewriteCode(region, java, constantPositions);
+                        case STRING -> mayChange ? rewriteString(text) : text;
+                        case TEXT_BLOCK -> mayChange ? rewriteTextBlock(text) : text;
                         case COMMENT, CHARACTER -> text;
                     });
         }
         return result.toString();
     }
 
-    private String code(JavaScanner.Region region, String java, BitSet constant) {
+    private String rewriteCode(JavaScanner.Region region, String java, BitSet constantPositions) {
         return NUMBER.matcher(region.in(java))
                 .replaceAll(number -> Matcher.quoteReplacement(
-                        constant.get(region.start() + number.start())
+                        constantPositions.get(region.start() + number.start())
                                 ? number.group()
-                                : numbers.getOrDefault(number.group().toLowerCase(Locale.ROOT), number.group())));
+                                : expressionsByNumber.getOrDefault(
+                                        number.group().toLowerCase(Locale.ROOT), number.group())));
     }
 
-    private String expression(String literal) {
+    private String rewriteString(String literal) {
         List<String> parts = new ArrayList<>();
         int from = 1;
         for (MatchResult found : value.matcher(literal).results().toList()) {
-            if (texts.containsKey(found.group())) {
+            if (expressionsByText.containsKey(found.group())) {
                 addText(parts, literal.substring(from, found.start()));
-                parts.add(texts.get(found.group()));
+                parts.add(expressionsByText.get(found.group()));
                 from = found.end();
             }
         }
@@ -86,13 +87,13 @@ final class JavaLiterals {
     }
 
     /** Replaces values by using {@code formatted}, because splitting a text block would change its indentation and line numbers. */
-    private String formatted(String block) {
+    private String rewriteTextBlock(String block) {
         List<String> arguments = new ArrayList<>();
         String format = value.matcher(block.replace("%", "%%")).replaceAll(found -> {
-            if (!texts.containsKey(found.group())) {
+            if (!expressionsByText.containsKey(found.group())) {
                 return Matcher.quoteReplacement(found.group());
             }
-            arguments.add(texts.get(found.group()));
+            arguments.add(expressionsByText.get(found.group()));
             return "%s";
         });
         return arguments.isEmpty() ? block : format + ".formatted(" + String.join(", ", arguments) + ")";

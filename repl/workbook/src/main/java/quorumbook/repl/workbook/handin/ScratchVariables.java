@@ -15,23 +15,23 @@ import quorumbook.repl.input.Language;
 final class ScratchVariables {
     private ScratchVariables() {}
 
-    static List<RecordedInput> declared(List<RecordedInput> lines) {
-        Set<String> used = lines.stream()
+    static List<RecordedInput> declareIn(List<RecordedInput> lines) {
+        Set<String> usedNames = lines.stream()
                 .map(RecordedInput::text)
                 .filter(text -> text.contains("$") && Language.of(text) == Language.JAVA)
                 .flatMap(java -> new JavaWords(java).names())
                 .collect(Collectors.toSet());
-        List<RecordedInput> declared = new ArrayList<>();
+        List<RecordedInput> result = new ArrayList<>();
         for (RecordedInput line : lines) {
             line.facts(Fact.InheritedVariable.class)
-                    .forEach(each -> declared.add(new RecordedInput(declaration(each.variable()))));
-            declared.add(line.withText(withDeclarations(line, used)));
+                    .forEach(each -> result.add(new RecordedInput(declaration(each.variable()))));
+            result.add(line.withText(withDeclarations(line, usedNames)));
         }
-        return declared;
+        return result;
     }
 
     /** The line's text, with {@code var $5 = } before each expression whose result is used. A line may have the same expression twice. */
-    private static String withDeclarations(RecordedInput line, Set<String> used) {
+    private static String withDeclarations(RecordedInput line, Set<String> usedNames) {
         StringBuilder java = new StringBuilder(line.text());
         int from = 0;
         for (Result.Value value :
@@ -41,7 +41,7 @@ final class ScratchVariables {
             if (start >= 0) {
                 // An assignment such as "$5 = 1" needs no declaration, although JShell also shows its result under the
                 // name of the variable.
-                boolean isNeeded = used.contains(value.name()) && !new JavaWords(expression).contain(value.name());
+                boolean isNeeded = usedNames.contains(value.name()) && !new JavaWords(expression).contain(value.name());
                 String declaration = isNeeded ? "var " + value.name() + " = " : "";
                 java.insert(start, declaration);
                 from = start + declaration.length() + expression.length();

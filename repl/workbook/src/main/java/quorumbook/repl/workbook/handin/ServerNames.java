@@ -36,16 +36,16 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
                         yield replace(named, FOUR_LETTER_WORD, true, NodeId::toString);
                     }
                     case KAFKA -> replace(text, KAFKA_ADDRESSES, false, server -> server + ":9092");
-                    case JAVA -> inJava(line);
+                    case JAVA -> rewriteJava(line);
                     case COMMAND, ZK_SERVER, SHELL -> text;
                 });
     }
 
-    private String replace(String line, Pattern argument, boolean ofZooKeeper, Function<NodeId, String> name) {
+    private String replace(String line, Pattern argument, boolean isForZooKeeper, Function<NodeId, String> name) {
         return argument.matcher(line).replaceAll(found -> {
             String text = found.group();
             for (Map.Entry<NodeId, Endpoint> server : addresses.entrySet()) {
-                if ((server.getKey().kind() == NodeId.Kind.ZK) == ofZooKeeper) {
+                if ((server.getKey().kind() == NodeId.Kind.ZK) == isForZooKeeper) {
                     String spellings =
                             spellings(server.getValue()).map(Pattern::quote).collect(Collectors.joining("|"));
                     text = text.replaceAll("(?:" + spellings + ")(?!\\d)", name.apply(server.getKey()));
@@ -59,19 +59,21 @@ record ServerNames(Map<NodeId, Endpoint> addresses) {
         return Stream.of(address.host(), "127.0.0.1", "localhost", "0.0.0.0").map(host -> host + ":" + address.port());
     }
 
-    private String inJava(RecordedInput line) {
+    private String rewriteJava(RecordedInput line) {
         Map<String, String> texts = new HashMap<>();
         Map<String, String> numbers = new HashMap<>();
         Map.of(NodeId.Kind.ZK, "connectString()", NodeId.Kind.KAFKA, "bootstrapServers()")
-                .forEach((kind, all) -> {
+                .forEach((kind, addressListCall) -> {
                     List<Endpoint> servers = addresses.entrySet().stream()
                             .filter(server -> server.getKey().kind() == kind)
                             .sorted(Map.Entry.comparingByKey())
                             .map(Map.Entry::getValue)
                             .toList();
                     for (int index = 0; index < servers.size(); index++) {
-                        String address = servers.size() == 1 ? all : all + ".split(\",\")[" + index + "]";
-                        String port = all + ".split(\"[:,]\")[" + (2 * index + 1) + "]";
+                        String address = servers.size() == 1
+                                ? addressListCall
+                                : addressListCall + ".split(\",\")[" + index + "]";
+                        String port = addressListCall + ".split(\"[:,]\")[" + (2 * index + 1) + "]";
                         spellings(servers.get(index)).forEach(each -> texts.put(each, address));
                         texts.put(Integer.toString(servers.get(index).port()), port);
                         numbers.put(Integer.toString(servers.get(index).port()), "Integer.parseInt(" + port + ")");

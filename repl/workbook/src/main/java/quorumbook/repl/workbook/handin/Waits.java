@@ -15,7 +15,7 @@ import quorumbook.repl.input.Language;
 final class Waits {
     private static final String WAIT = "/" + Command.AWAIT.word();
 
-    static final String FOR_DELETION = WAIT + " deleted ";
+    static final String AWAIT_DELETED_PREFIX = WAIT + " deleted ";
 
     private Waits() {}
 
@@ -36,7 +36,7 @@ final class Waits {
         if (command.filter(Command::controlsServers).isPresent()) {
             return Kind.CONTROLS_SERVERS;
         }
-        return command.equals(Optional.of(Command.AWAIT)) && !line.text().startsWith(FOR_DELETION)
+        return command.equals(Optional.of(Command.AWAIT)) && !line.text().startsWith(AWAIT_DELETED_PREFIX)
                 ? Kind.WAITS
                 : Kind.NO_EFFECT;
     }
@@ -45,12 +45,12 @@ final class Waits {
     static List<RecordedInput> insertInto(List<RecordedInput> typed) {
         List<RecordedInput> lines = new ArrayList<>();
         for (RecordedInput line : typed) {
-            line.facts(Fact.AfterRepair.class).map(Waits::repair).forEach(lines::add);
+            line.facts(Fact.AfterRepair.class).map(Waits::restoreCommand).forEach(lines::add);
             if (line.has(Fact.AfterRepair.class)) {
                 lines.add(new RecordedInput(WAIT));
             }
             line.facts(Fact.AfterExpiry.class)
-                    .map(expiry -> FOR_DELETION + expiry.path())
+                    .map(expiry -> AWAIT_DELETED_PREFIX + expiry.path())
                     .filter(wait -> !wait.equals(line.text()) && !endsWith(lines, wait))
                     .forEachOrdered(wait -> lines.add(new RecordedInput(wait)));
             lines.add(line);
@@ -63,7 +63,7 @@ final class Waits {
         return !lines.isEmpty() && lines.get(lines.size() - 1).text().equals(wait);
     }
 
-    private static RecordedInput repair(Fact.AfterRepair repair) {
+    private static RecordedInput restoreCommand(Fact.AfterRepair repair) {
         Command command = switch (repair.from()) {
             case PAUSED -> Command.RESUME;
             case ISOLATED -> Command.REJOIN;
