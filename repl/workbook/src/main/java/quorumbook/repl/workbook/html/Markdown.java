@@ -42,15 +42,15 @@ public final class Markdown {
     private static final Pattern LESSON = Pattern.compile("(?:\\./|\\.\\./([a-z0-9-]+)/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
     /** Matches a hyphenated word, such as an option, that fits a narrow column. A browser must not wrap such a word at a hyphen. */
-    private static final Pattern UNBROKEN = Pattern.compile("(?=.*-)\\S{1,34}");
+    private static final Pattern NON_WRAPPING_WORD = Pattern.compile("(?=.*-)\\S{1,34}");
 
     private final LessonLinks links;
     private final String track;
     private final boolean hasPrompt;
-    private int sections;
+    private int sectionCount;
 
     /** While the section "Try your program" is rendered, the number of its next command block, from 1. Otherwise 0. */
-    private int nextStepToTry;
+    private int nextTryBlockNumber;
 
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(TABLES)
@@ -60,7 +60,7 @@ public final class Markdown {
             .nodeRendererFactory(context -> new CodeRenderer(context.getWriter()))
             .attributeProviderFactory(context -> (node, tag, attributes) -> {
                 if (beginsSection(node)) {
-                    attributes.put("id", "section-" + ++sections);
+                    attributes.put("id", "section-" + ++sectionCount);
                 } else if (node instanceof Link) {
                     attributes.put("rel", "noreferrer");
                 }
@@ -99,9 +99,9 @@ public final class Markdown {
 
     /** Renders the lesson's section "Try your program", in which each command block has a button that runs the block. */
     public String linesToTry(String markdown) {
-        nextStepToTry = 1;
+        nextTryBlockNumber = 1;
         String html = html(markdown);
-        nextStepToTry = 0;
+        nextTryBlockNumber = 0;
         return html;
     }
 
@@ -200,7 +200,7 @@ public final class Markdown {
         private void renderInline(String code) {
             writer.tag("code", isCommand(code) ? Map.of("class", "suggestion") : Map.of());
             for (String word : code.split("(?<= )|(?= )", -1)) {
-                if (hasPrompt && UNBROKEN.matcher(word).matches()) {
+                if (hasPrompt && NON_WRAPPING_WORD.matcher(word).matches()) {
                     writer.raw("<span class=\"one-word\">" + Markup.escaped(word) + "</span>");
                 } else {
                     writer.text(word);
@@ -216,8 +216,8 @@ public final class Markdown {
             String language = block.getInfo().strip();
             boolean beginsWithCommand = !language.equals("sh")
                     && isCommand(block.getLiteral().lines().findFirst().orElse(""));
-            if (nextStepToTry > 0 && language.equals("command")) {
-                writer.raw(Templates.render("web/stepButton.jte", nextStepToTry++));
+            if (nextTryBlockNumber > 0 && language.equals("command")) {
+                writer.raw(Templates.render("web/stepButton.jte", nextTryBlockNumber++));
             } else if (hasPrompt && (beginsWithCommand || language.equals("command"))) {
                 writer.raw(Templates.render("book/templateButton.jte", Texts.of("Copy to the prompt")));
             }

@@ -62,11 +62,15 @@ public record ReferencePage(LessonLinks links, List<Entry> entries) {
     }
 
     private void add(String group, String title, String text, List<LessonId> lessons) {
-        List<LessonId> present = lessons.stream().filter(links::has).toList();
-        if (!present.isEmpty()) {
-            Markdown markdown = new Markdown(links, present.get(0).track());
+        List<LessonId> lessonsInCourse = lessons.stream().filter(links::has).toList();
+        if (!lessonsInCourse.isEmpty()) {
+            Markdown markdown = new Markdown(links, lessonsInCourse.get(0).track());
             entries.add(new Entry(
-                    group, "entry-" + (entries.size() + 1), markdown.inline(title), markdown.inline(text), present));
+                    group,
+                    "entry-" + (entries.size() + 1),
+                    markdown.inline(title),
+                    markdown.inline(text),
+                    lessonsInCourse));
         }
     }
 

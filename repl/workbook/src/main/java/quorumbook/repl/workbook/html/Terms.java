@@ -29,7 +29,7 @@ final class Terms {
 
     private final Translator language;
     private final List<Term> terms = new ArrayList<>();
-    private final Set<String> seen = new HashSet<>();
+    private final Set<String> seenKeys = new HashSet<>();
 
     private Terms(Translator language) {
         this.language = language;
@@ -42,8 +42,8 @@ final class Terms {
             for (Block block : lesson.blocks()) {
                 if (block instanceof Block.Prose prose) {
                     Paragraphs.ofMarkdown(prose.markdown(), paragraph -> found.add(paragraph, lesson.id()));
-                } else if (block instanceof Block.Figure drawn) {
-                    drawn.figure().sentences().forEach(sentence -> found.add(sentence, lesson.id()));
+                } else if (block instanceof Block.Figure figureBlock) {
+                    figureBlock.figure().sentences().forEach(sentence -> found.add(sentence, lesson.id()));
                 }
             }
         }
@@ -58,7 +58,7 @@ final class Terms {
             String term = english.get(index);
             // The key includes the track, because ZooKeeper and Kafka mean different things by a term such as "leader".
             String key = lesson.track() + " " + term.toLowerCase(Locale.ROOT).replaceFirst("s$", "");
-            if (TERM.matcher(term).matches() && seen.add(key)) {
+            if (TERM.matcher(term).matches() && seenKeys.add(key)) {
                 String name = nameOf(term, translated, names.size() == english.size() ? names.get(index) : term);
                 terms.add(new Term(term.replace("`", ""), name.replace("`", ""), asSentence(translated), lesson));
             }
