@@ -143,7 +143,7 @@ public final class OpenLesson {
 
     /** Filters the inputs to those that {@code /restore} may run. */
     public List<String> restorable(List<String> inputs) {
-        return edits.map(each -> each.restorable(inputs)).orElse(inputs);
+        return edits.map(each -> each.restorableInputs(inputs)).orElse(inputs);
     }
 
     /** Records that {@code /restore} has run these inputs. If the last is an example, Enter then offers the input after that example. */

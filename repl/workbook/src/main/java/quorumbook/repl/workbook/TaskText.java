@@ -25,8 +25,8 @@ import quorumbook.repl.workbook.program.Starter;
  * @param methods the names of the methods that the learner has to write
  */
 public record TaskText(Lesson lesson, String solutionClass, String testClass, List<String> methods) {
-    public static final Starter.Tasks FOR_STARTERS =
-            new Starter.Tasks(each -> Reading.task(each).plainText(), TaskText::withoutCheckDetails);
+    public static final Starter.TaskExtractors FOR_STARTERS =
+            new Starter.TaskExtractors(each -> Reading.task(each).plainText(), TaskText::withoutCheckDetails);
 
     /** Text that mentions the prompt is recognised by this phrase or its translation. An untranslated paragraph has the English phrase. */
     private static final String PROMPT = "the prompt";

@@ -96,7 +96,7 @@ class FourthReleaseDataTest {
                 new LessonFiles(copy("data").resolve("definitions")),
                 InputReader.FOR_VALID_JAVA);
 
-        assertThat(Starter.withoutTask(origin.migrated().orElseThrow()))
+        assertThat(Starter.withoutTask(origin.legacyCode().orElseThrow()))
                 .startsWith("// The sign of the shop.\n\nvoid show(");
     }
 

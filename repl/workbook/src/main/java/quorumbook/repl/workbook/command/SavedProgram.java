@@ -53,7 +53,7 @@ final class SavedProgram {
                 .latestReport()
                 .filter(report -> report.outcome() != Verdict.Outcome.PASS)
                 .isPresent();
-        return hasFailed ? edits.notices().trialVariables(source) : Page.empty();
+        return hasFailed ? edits.notices().nonFieldVariableNotes(source) : Page.empty();
     }
 
     /** Loads the program if the learner has written one. Returns false if it has errors, which have then been shown. */

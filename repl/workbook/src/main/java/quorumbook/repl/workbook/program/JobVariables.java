@@ -22,7 +22,7 @@ import quorumbook.repl.page.Span;
 public final class JobVariables {
     private final ParsedInput call;
     private final Interpreters java;
-    private final List<ParsedInput> ofProgram = new ArrayList<>();
+    private final List<ParsedInput> programDefinitions = new ArrayList<>();
     private final List<ParsedInput> copies = new ArrayList<>();
     private final List<ParsedInput> helpers;
 
@@ -30,34 +30,35 @@ public final class JobVariables {
         this.call = ParsedInput.of(typed);
         this.java = java;
         ProgramLayout layout = program.layout(source);
-        layout.declarations().stream().filter(layout::hasMember).forEach(ofProgram::add);
-        ofProgram.addAll(program.helpersOf(source.inputs()));
-        List<ParsedInput> users = new ArrayList<>(source.inputs());
-        users.add(call);
-        copyVariables(program.helpersOf(users));
+        layout.declarations().stream().filter(layout::hasMember).forEach(programDefinitions::add);
+        programDefinitions.addAll(program.helpersOf(source.inputs()));
+        List<ParsedInput> callAndProgramInputs = new ArrayList<>(source.inputs());
+        callAndProgramInputs.add(call);
+        copyVariables(program.helpersOf(callAndProgramInputs));
         // Compute the helpers again. The declaration of a copy may need other imports than the original declaration,
         // and it does not need the variables that the original used.
-        List<ParsedInput> declared =
-                program.helpersOf(Stream.concat(users.stream(), copies.stream()).toList());
-        this.helpers = ParsedInput.neededBy(users, withCopies(declared));
+        List<ParsedInput> helperDeclarations = program.helpersOf(
+                Stream.concat(callAndProgramInputs.stream(), copies.stream()).toList());
+        this.helpers = ParsedInput.neededBy(callAndProgramInputs, withCopies(helperDeclarations));
     }
 
     /** Copies the variables that the call and the helpers use, including results such as {@code $7} and non-fields of the file. */
-    private void copyVariables(List<ParsedInput> declared) {
-        Set<String> wanted = variablesIn(declared);
-        wanted.addAll(call.uses());
-        declared.forEach(each -> wanted.addAll(each.uses()));
-        wanted.removeAll(variablesIn(ofProgram));
-        wanted.forEach(name -> java.copyOf(name).map(ParsedInput::of).ifPresent(copies::add));
+    private void copyVariables(List<ParsedInput> helperDeclarations) {
+        Set<String> namesToCopy = variablesIn(helperDeclarations);
+        namesToCopy.addAll(call.uses());
+        helperDeclarations.forEach(each -> namesToCopy.addAll(each.uses()));
+        namesToCopy.removeAll(variablesIn(programDefinitions));
+        namesToCopy.forEach(name -> java.copyOf(name).map(ParsedInput::of).ifPresent(copies::add));
     }
 
     /** Inserts the copies after the imports and types, and before the variables whose initializers may use a copy. */
-    private List<ParsedInput> withCopies(List<ParsedInput> declared) {
+    private List<ParsedInput> withCopies(List<ParsedInput> helperDeclarations) {
         Set<String> copied = variablesIn(copies);
         return Stream.of(
-                        declared.stream().filter(each -> !each.isVariable()),
+                        helperDeclarations.stream().filter(each -> !each.isVariable()),
                         copies.stream(),
-                        declared.stream().filter(each -> each.isVariable() && !copied.containsAll(each.names())))
+                        helperDeclarations.stream()
+                                .filter(each -> each.isVariable() && !copied.containsAll(each.names())))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -90,9 +91,9 @@ public final class JobVariables {
     /** A warning that names the variables that the job initializes again, so that their values may differ from those at the prompt. */
     public Page note() {
         Set<String> names = variablesIn(helpers.stream()
-                .filter(each -> !copies.contains(each) && !ofProgram.contains(each))
+                .filter(each -> !copies.contains(each) && !programDefinitions.contains(each))
                 .toList());
-        variablesIn(ofProgram).stream()
+        variablesIn(programDefinitions).stream()
                 .filter(name -> call.uses().contains(name) && mayHaveChanged(name))
                 .forEach(names::add);
         return names.isEmpty()
@@ -107,7 +108,7 @@ public final class JobVariables {
         return java.variables().stream()
                 .filter(variable -> variable.name().equals(name))
                 .map(variable -> name + " = " + variable.value() + ";")
-                .anyMatch(present -> ofProgram.stream()
+                .anyMatch(present -> programDefinitions.stream()
                         .noneMatch(each -> each.withFinalSemicolon().endsWith(present)));
     }
 }

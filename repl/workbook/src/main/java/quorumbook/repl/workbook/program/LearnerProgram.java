@@ -51,16 +51,16 @@ public final class LearnerProgram {
     private final InputReader reader;
 
     // The live page reads these two fields from its own threads.
-    private volatile Optional<ProgramFile.Saved> checked = Optional.empty();
+    private volatile Optional<ProgramFile.Saved> lastCheckedVersion = Optional.empty();
     private volatile List<ParsedInput> helpers = List.of();
 
     private Optional<String> lastOnDisk = Optional.empty();
-    private @Nullable ProgramSource latest;
+    private @Nullable ProgramSource lastParsedSource;
     private @Nullable ProgramLayout latestLayout;
     private @Nullable Set<String> requiredNames;
 
     /** The latest version of each declaration that was ever loaded. */
-    private final List<ParsedInput> everLoaded = new ArrayList<>();
+    private final List<ParsedInput> everLoadedDeclarations = new ArrayList<>();
 
     private final OtherFiles otherFiles = new OtherFiles(this);
 
@@ -114,7 +114,7 @@ public final class LearnerProgram {
     }
 
     /** The saved program, or empty if the file cannot be read. The next command that needs the file reports the reason. */
-    Optional<ProgramSource> readable() {
+    Optional<ProgramSource> savedIfReadable() {
         try {
             return Optional.of(parse(file.read().text()));
         } catch (IOException e) {
@@ -123,10 +123,10 @@ public final class LearnerProgram {
     }
 
     ProgramSource parse(String text) {
-        if (latest == null || !latest.text().equals(text)) {
-            latest = new ProgramSource(text, reader);
+        if (lastParsedSource == null || !lastParsedSource.text().equals(text)) {
+            lastParsedSource = new ProgramSource(text, reader);
         }
-        return latest;
+        return lastParsedSource;
     }
 
     public ProgramLayout layout(ProgramSource program) {
@@ -141,11 +141,11 @@ public final class LearnerProgram {
 
     /** Uses the compiler to find which lines workers run. Unlike {@link #layout}, this method does not cache its result. */
     ProgramLayout compiledLayout(ProgramSource program) {
-        List<String> usable = ParsedInput.texts(helpersOf(program.inputs()));
+        List<String> usableHelpers = ParsedInput.texts(helpersOf(program.inputs()));
         return new ProgramLayout(
                 program,
-                compiler().trialLines(program.text(), usable),
-                compiler().setUpLines(program.text(), usable));
+                compiler().trialLines(program.text(), usableHelpers),
+                compiler().setUpLines(program.text(), usableHelpers));
     }
 
     /** Whether the learner has changed the starter. An unreadable file counts as changed, because Quorumbook has not written it. */
@@ -227,12 +227,12 @@ public final class LearnerProgram {
 
     /** The text that the last check ran. Any thread may call it. */
     public Optional<ProgramFile.Saved> checked() {
-        return checked;
+        return lastCheckedVersion;
     }
 
     /** Whether the file differs from the text that the last check ran. Any thread may call it. */
     public boolean wasEditedSinceCheck() {
-        return checked.filter(last -> differsFrom(last.text())).isPresent();
+        return lastCheckedVersion.filter(last -> differsFrom(last.text())).isPresent();
     }
 
     private boolean differsFrom(String text) {
@@ -267,7 +267,7 @@ public final class LearnerProgram {
     }
 
     public void noteChecked(AttemptSession session, ProgramSource program) {
-        checked = Optional.of(ProgramFile.Saved.of(program.text()));
+        lastCheckedVersion = Optional.of(ProgramFile.Saved.of(program.text()));
         String used = InputReader.write(ParsedInput.texts(helpersOf(program.inputs())));
         session.setCheckedSource(SourceFile.of(file.name(), new SubmittedProgram(program.text(), used, "").code()));
     }
@@ -300,9 +300,9 @@ public final class LearnerProgram {
     /** The warnings that an editor shows for a text without errors, including one for each line that no worker runs. Thread-safe. */
     public List<CompileProblem> marks(String text) {
         List<CompileProblem> marks = new ArrayList<>(warnings(text));
-        List<String> usable = helpersFor(text);
-        marks.addAll(compiler().snippetWarnings(file.name(), text, usable));
-        for (TrialLine each : compiler().trialLines(text, usable)) {
+        List<String> usableHelpers = helpersFor(text);
+        marks.addAll(compiler().snippetWarnings(file.name(), text, usableHelpers));
+        for (TrialLine each : compiler().trialLines(text, usableHelpers)) {
             if (marks.stream().noneMatch(mark -> mark.line() == each.line())) {
                 marks.add(each.warningIn(text));
             }
@@ -320,9 +320,10 @@ public final class LearnerProgram {
     }
 
     private List<String> helpersFor(String text) {
-        List<ParsedInput> own = new ProgramSource(text, InputReader.FOR_VALID_JAVA).inputs();
+        List<ParsedInput> ownInputs = new ProgramSource(text, InputReader.FOR_VALID_JAVA).inputs();
         return ParsedInput.texts(ParsedInput.neededBy(
-                own, helpers.stream().filter(each -> !each.isHiddenBy(own)).toList()));
+                ownInputs,
+                helpers.stream().filter(each -> !each.isHiddenBy(ownInputs)).toList()));
     }
 
     /** Like {@link #errors(String)}, but reads the current helpers from the Java session. */
@@ -335,9 +336,9 @@ public final class LearnerProgram {
         }
     }
 
-    private List<CompileProblem> errors(String text, List<String> usable) {
-        List<CompileProblem> errors = compiler().errors(file.name(), text, usable);
-        return errors.isEmpty() ? compiler().signatureErrors(file.name(), text, starter.code(), usable) : errors;
+    private List<CompileProblem> errors(String text, List<String> usableHelpers) {
+        List<CompileProblem> errors = compiler().errors(file.name(), text, usableHelpers);
+        return errors.isEmpty() ? compiler().signatureErrors(file.name(), text, starter.code(), usableHelpers) : errors;
     }
 
     public List<CompileProblem> compileErrors(ProgramSource program) {
@@ -349,11 +350,12 @@ public final class LearnerProgram {
         return compileErrors(name, parse(text), saved().declarations());
     }
 
-    private List<CompileProblem> compileErrors(String name, ProgramSource program, List<ParsedInput> more) {
-        List<ParsedInput> usable = new ArrayList<>(helpersOf(
-                Stream.concat(program.inputs().stream(), more.stream()).toList()));
-        usable.addAll(more);
-        return compiler().errors(name, program.text(), ParsedInput.texts(usable));
+    private List<CompileProblem> compileErrors(String name, ProgramSource program, List<ParsedInput> extraDefinitions) {
+        List<ParsedInput> usableHelpers =
+                new ArrayList<>(helpersOf(Stream.concat(program.inputs().stream(), extraDefinitions.stream())
+                        .toList()));
+        usableHelpers.addAll(extraDefinitions);
+        return compiler().errors(name, program.text(), ParsedInput.texts(usableHelpers));
     }
 
     /** Loads this program into the Java session, replacing its earlier version. On failure, shows the errors and returns false. */
@@ -387,12 +389,12 @@ public final class LearnerProgram {
         failed.forEach(host.interpreters()::show);
         // An exception does not count as a failed load: a grader continues after a line of the file that throws, and so
         // does the prompt.
-        return failed.stream().allMatch(ProgramLoader::hasOnlyThrown);
+        return failed.stream().allMatch(ProgramLoader::failedOnlyWithExceptions);
     }
 
     private ProgramLoader.Version version(AttemptSession session, ProgramSource program) {
-        everLoaded.removeIf(each -> program.declarations().stream().anyMatch(each::redefines));
-        everLoaded.addAll(program.declarations());
+        everLoadedDeclarations.removeIf(each -> program.declarations().stream().anyMatch(each::redefines));
+        everLoadedDeclarations.addAll(program.declarations());
         return new ProgramLoader.Version(session, file.name(), layout(program), helpersOf(program.inputs()));
     }
 
@@ -401,7 +403,7 @@ public final class LearnerProgram {
         Set<String> present = new HashSet<>();
         Stream.concat(program.declarations().stream(), availableHelpers().stream())
                 .forEach(each -> present.addAll(each.namesInUses()));
-        return everLoaded.stream()
+        return everLoadedDeclarations.stream()
                 .filter(each -> !each.isImport() && Collections.disjoint(each.names(), Predefined.NAMES))
                 .filter(each -> Collections.disjoint(each.namesInUses(), present))
                 .sorted(Comparator.comparing(ParsedInput::isVariable))

@@ -28,29 +28,30 @@ import quorumbook.repl.page.Span;
  * merged into it.
  */
 public final class LessonDefinitions {
-    private final Optional<Path> data;
+    private final Optional<Path> dataFolder;
     private final CourseContent content;
     private final Interpreters interpreters;
     private final Screen screen;
-    private final Map<LessonId, Known> byLesson = new HashMap<>();
+    private final Map<LessonId, CachedDefinitions> byLesson = new HashMap<>();
 
     /** The lesson whose definitions are known to be in the Java session. */
-    private Optional<LessonId> restored = Optional.empty();
+    private Optional<LessonId> restoredLesson = Optional.empty();
 
     /** The restored lesson's definitions in the session. Its file may also have definitions from another workbook. */
-    private List<String> inSession = List.of();
+    private List<String> sessionDefinitions = List.of();
 
     /** The definitions that a failed write did not store. The write is tried again after the next input. */
-    private List<String> unwritten = List.of();
+    private List<String> unwrittenDefinitions = List.of();
 
     private boolean hasWarned;
 
     /** A lesson's cached definitions, valid while its file contains {@code text}. After a failed write, the text is out of date. */
-    private record Known(Optional<String> text, List<String> definitions) {}
+    private record CachedDefinitions(Optional<String> text, List<String> definitions) {}
 
-    /** @param data the data folder; empty if nothing is to be stored */
-    public LessonDefinitions(Optional<Path> data, CourseContent content, Interpreters interpreters, Screen screen) {
-        this.data = data;
+    /** @param dataFolder the data folder; empty if nothing is to be stored */
+    public LessonDefinitions(
+            Optional<Path> dataFolder, CourseContent content, Interpreters interpreters, Screen screen) {
+        this.dataFolder = dataFolder;
         this.content = content;
         this.interpreters = interpreters;
         this.screen = screen;
@@ -58,7 +59,7 @@ public final class LessonDefinitions {
 
     /** Whether the lesson has stored definitions that {@link #restore} has not yet processed. */
     public boolean needRestoring(LessonId lesson) {
-        return !restored.equals(Optional.of(lesson)) && origin(lesson).isPresent();
+        return !restoredLesson.equals(Optional.of(lesson)) && origin(lesson).isPresent();
     }
 
     /** The lesson itself if it has definitions, or else the nearest earlier stage with definitions. */
@@ -71,42 +72,46 @@ public final class LessonDefinitions {
 
     /** Defines the lesson's stored definitions that the session lacks, or that another lesson has replaced. */
     public void restore(LessonId lesson) {
-        if (restored.equals(Optional.of(lesson))) {
+        if (restoredLesson.equals(Optional.of(lesson))) {
             return;
         }
-        List<String> own = stored(lesson);
+        List<String> storedDefinitions = stored(lesson);
         if (needRestoring(lesson)) {
             List<String> known = interpreters.definitions();
 
-            own.stream().filter(each -> !known.contains(each)).forEach(interpreters::evaluateSilently);
-            interpreters.preferDefinitions(own);
+            storedDefinitions.stream().filter(each -> !known.contains(each)).forEach(interpreters::evaluateSilently);
+            interpreters.preferDefinitions(storedDefinitions);
         }
-        inSession = own;
-        restored = Optional.of(lesson);
+        sessionDefinitions = storedDefinitions;
+        restoredLesson = Optional.of(lesson);
     }
 
     public List<String> of(LessonId lesson) {
-        return restored.equals(Optional.of(lesson)) ? inSession : stored(lesson);
+        return restoredLesson.equals(Optional.of(lesson)) ? sessionDefinitions : stored(lesson);
     }
 
     private List<String> stored(LessonId lesson) {
-        return origin(lesson).map(this::own).orElse(List.of());
+        return origin(lesson).map(this::ownDefinitions).orElse(List.of());
     }
 
-    private List<String> own(LessonId lesson) {
+    private List<String> ownDefinitions(LessonId lesson) {
         try {
             Optional<String> text = files(lesson).isEmpty()
                     ? Optional.empty()
                     : files(lesson).get().read(lesson);
-            Known known = byLesson.get(lesson);
+            CachedDefinitions known = byLesson.get(lesson);
             if (known == null || (text.isPresent() && !known.text().equals(text))) {
                 byLesson.put(
-                        lesson, new Known(text, new InputReader(interpreters::isUnfinished).split(text.orElse(""))));
+                        lesson,
+                        new CachedDefinitions(
+                                text, new InputReader(interpreters::isUnfinished).split(text.orElse(""))));
             }
         } catch (IOException e) {
             warn(Texts.of("Your Java definitions of this lesson cannot be read ({0}).", e));
         }
-        return Optional.ofNullable(byLesson.get(lesson)).map(Known::definitions).orElse(List.of());
+        return Optional.ofNullable(byLesson.get(lesson))
+                .map(CachedDefinitions::definitions)
+                .orElse(List.of());
     }
 
     /**
@@ -116,37 +121,40 @@ public final class LessonDefinitions {
      */
     public void update(LessonId lesson, String java, List<String> inProgram) {
         List<String> before = of(lesson);
-        List<String> now = interpreters.definitions().stream()
+        List<String> updatedDefinitions = interpreters.definitions().stream()
                 .filter(each -> before.contains(each) || isWrittenIn(java, each))
                 .filter(each -> !inProgram.contains(each))
                 .toList();
-        List<String> typed = now.stream()
-                .filter(each -> isWrittenIn(java, each) || unwritten.contains(each))
+        List<String> typed = updatedDefinitions.stream()
+                .filter(each -> isWrittenIn(java, each) || unwrittenDefinitions.contains(each))
                 .toList();
-        if (!now.equals(before) || !typed.isEmpty()) {
-            change(lesson, now, typed);
+        if (!updatedDefinitions.equals(before) || !typed.isEmpty()) {
+            applyChange(lesson, updatedDefinitions, typed);
         }
     }
 
     /** @param typed the definitions that were just entered, even if the session had them already */
-    private void change(LessonId lesson, List<String> now, List<String> typed) {
+    private void applyChange(LessonId lesson, List<String> updatedDefinitions, List<String> typed) {
         List<String> before = of(lesson);
-        inSession = now;
+        sessionDefinitions = updatedDefinitions;
         try {
             if (files(lesson).isPresent()) {
                 files(lesson).get().runLocked(() -> store(lesson, before, typed));
-                unwritten = List.of();
+                unwrittenDefinitions = List.of();
                 return;
             }
         } catch (IOException e) {
-            unwritten = typed;
+            unwrittenDefinitions = typed;
             warn(Texts.of("Your Java definitions cannot be stored ({0}). They last until you leave.", e.getMessage()));
         }
         // The definitions were not written, so cache them. Keep the cached text of the file, so that the next write
         // still detects and merges the changes of another workbook.
-        if (!now.equals(before) && stored(lesson).equals(before)) {
+        if (!updatedDefinitions.equals(before) && stored(lesson).equals(before)) {
             byLesson.put(
-                    lesson, new Known(Optional.ofNullable(byLesson.get(lesson)).flatMap(Known::text), now));
+                    lesson,
+                    new CachedDefinitions(
+                            Optional.ofNullable(byLesson.get(lesson)).flatMap(CachedDefinitions::text),
+                            updatedDefinitions));
         }
     }
 
@@ -154,11 +162,11 @@ public final class LessonDefinitions {
         // Read the file only to throw if it is unreadable, because an unreadable file must not be overwritten.
         Optional<String> unused = files(lesson).orElseThrow().read(lesson);
         List<String> stored = stored(lesson);
-        List<String> next = stored.equals(before) ? inSession : merged(lesson, stored, before, typed);
+        List<String> next = stored.equals(before) ? sessionDefinitions : merged(lesson, stored, before, typed);
         if (!next.equals(stored)) {
             String text = InputReader.write(next);
             AtomicFiles.write(file(lesson).orElseThrow(), text);
-            byLesson.put(lesson, new Known(Optional.of(text), next));
+            byLesson.put(lesson, new CachedDefinitions(Optional.of(text), next));
         }
     }
 
@@ -169,7 +177,7 @@ public final class LessonDefinitions {
     private List<String> merged(LessonId lesson, List<String> stored, List<String> before, List<String> typed)
             throws IOException {
         List<String> next = new ArrayList<>(stored);
-        next.removeIf(each -> typed.contains(each) || (before.contains(each) && !inSession.contains(each)));
+        next.removeIf(each -> typed.contains(each) || (before.contains(each) && !sessionDefinitions.contains(each)));
         List<ParsedInput> declared = typed.stream().map(ParsedInput::of).toList();
         if (next.stream()
                 .map(ParsedInput::of)
@@ -199,7 +207,7 @@ public final class LessonDefinitions {
 
     /** A programming exercise uses the folder {@code helpers}, because earlier releases stored its whole program in {@code definitions}. */
     private Optional<LessonFiles> files(LessonId lesson) {
-        return data.map(
+        return dataFolder.map(
                 folder -> new LessonFiles(folder.resolve(content.asksForProgram(lesson) ? "helpers" : "definitions")));
     }
 

@@ -22,12 +22,12 @@ final class LineSelection {
     static List<ParsedInput> withoutUsersOf(Set<String> names, List<ParsedInput> lines, Set<String> given) {
         Set<String> unavailable = new HashSet<>(names);
         Set<String> variables = new HashSet<>();
-        List<ParsedInput> kept = new ArrayList<>();
+        List<ParsedInput> keptLines = new ArrayList<>();
         for (ParsedInput line : lines) {
             variables.addAll(line.names());
             if (unavailable.stream()
                     .noneMatch(name -> given.contains(name) ? line.uses().contains(name) : uses(line, name))) {
-                kept.add(line);
+                keptLines.add(line);
                 unavailable.removeAll(line.names());
             } else {
                 unavailable.addAll(line.namesInUses());
@@ -36,7 +36,7 @@ final class LineSelection {
                         .forEach(unavailable::add);
             }
         }
-        return kept;
+        return keptLines;
     }
 
     /** The selected lines and the declarations that they use, in their original order. */

@@ -71,7 +71,7 @@ public final class OtherFiles {
         // stays if workers skip a statement that changes a variable of the program: the learner may want to move that
         // statement, and without the calls around it, it would look like initialization instead of test data.
         boolean keepsAllJava =
-                isBroken(opened) || opened.locatedInputs().stream().anyMatch(layout::isLeftOut);
+                hasSyntaxError(opened) || opened.locatedInputs().stream().anyMatch(layout::isSkippedVariableChange);
         Predicate<ProgramSource.LocatedInput> stays = each -> layout.isLoaded(each)
                 || each.input().isInitializerBlock()
                 || layout.looksLikeSetUp(each)
@@ -84,7 +84,7 @@ public final class OtherFiles {
         boolean mayBeAScript = pasted.declarations().stream().anyMatch(program::hasRequiredName)
                 && !pasted.inputs().equals(pasted.declarations());
         return Optional.of(pasted)
-                .filter(any -> mayBeAScript && program.readable().isPresent())
+                .filter(any -> mayBeAScript && program.savedIfReadable().isPresent())
                 .filter(any -> replacesOwnCode(pasted)
                         && program.layout(pasted).hasSetUpFrom(1)
                         && isWholeProgram(pasted, List.of()))
@@ -99,7 +99,7 @@ public final class OtherFiles {
                 .allMatch(each -> pasted.declarations().stream().anyMatch(each::redefines));
     }
 
-    private boolean isBroken(ProgramSource opened) {
+    private boolean hasSyntaxError(ProgramSource opened) {
         return opened.inputs().stream()
                         .anyMatch(each -> !each.isDeclaration()
                                 && !each.isInitializerBlock()
@@ -108,25 +108,31 @@ public final class OtherFiles {
     }
 
     private boolean isWholeProgram(ProgramSource opened, List<ParsedInput> earlier) {
-        List<ParsedInput> parts = opened.declarations();
-        List<ParsedInput> others = program.saved().declarations().stream()
-                .filter(each -> parts.stream().noneMatch(each::redefines) && !earlier.contains(each))
+        List<ParsedInput> openedDeclarations = opened.declarations();
+        List<ParsedInput> otherSavedDeclarations = program.saved().declarations().stream()
+                .filter(each -> openedDeclarations.stream().noneMatch(each::redefines) && !earlier.contains(each))
                 .filter(each -> Collections.disjoint(each.names(), program.requiredNames()))
                 .toList();
-        Set<String> methods = (isBroken(opened)
+        Set<String> methods = (hasSyntaxError(opened)
                         ? new JavaWords(opened.text()).names()
-                        : parts.stream().flatMap(each -> each.methods().stream()))
+                        : openedDeclarations.stream().flatMap(each -> each.methods().stream()))
                 .collect(Collectors.toSet());
         // A file with commands above its last declaration may be a script that checks several versions of a program, or
         // changes the lesson.
         boolean isScript = opened.inputs().stream()
-                .limit(parts.isEmpty() ? 0 : opened.inputs().lastIndexOf(parts.get(parts.size() - 1)))
+                .limit(
+                        openedDeclarations.isEmpty()
+                                ? 0
+                                : opened.inputs().lastIndexOf(openedDeclarations.get(openedDeclarations.size() - 1)))
                 .flatMap(each -> Command.ofInput(each.text()).stream())
                 .anyMatch(command -> !command.isSaved());
         return !isScript
                 && !methods.isEmpty()
-                && (program.requiredNames().isEmpty() ? others.isEmpty() : methods.containsAll(program.requiredNames()))
-                && (ParsedInput.neededBy(parts, others).isEmpty()
+                && (program.requiredNames().isEmpty()
+                        ? otherSavedDeclarations.isEmpty()
+                        : methods.containsAll(program.requiredNames()))
+                && (ParsedInput.neededBy(openedDeclarations, otherSavedDeclarations)
+                                .isEmpty()
                         || program.compileErrors(opened).isEmpty());
     }
 }

@@ -40,7 +40,7 @@ public final class ProgramEdits {
     private final TypedScript script;
 
     /** The file's statements and commands that this attempt has run. */
-    private final Set<ParsedInput> executed = new HashSet<>();
+    private final Set<ParsedInput> executedActions = new HashSet<>();
 
     /** The class members in the typed or pasted text that the current inputs come from. */
     private TypedMembers typedMembers;
@@ -62,7 +62,7 @@ public final class ProgramEdits {
         return notices;
     }
 
-    /** See {@link TypedScript#leftOut}. */
+    /** See {@link TypedScript#leftOutStatements}. */
     public List<String> typedAndLeftOut(ProgramSource saved) {
         return script.leftOut(saved);
     }
@@ -81,17 +81,17 @@ public final class ProgramEdits {
     /** The file's actions (its statements and commands) that have not run. An action that was removed and added again runs again. */
     public List<ParsedInput> dueActions(ProgramSource saved) {
         List<ParsedInput> actions = program.layout(saved).actions();
-        executed.retainAll(actions);
-        return actions.stream().filter(each -> !executed.contains(each)).toList();
+        executedActions.retainAll(actions);
+        return actions.stream().filter(each -> !executedActions.contains(each)).toList();
     }
 
     public void noteRun(ParsedInput action) {
-        executed.add(action);
+        executedActions.add(action);
     }
 
     /** Drops the inputs that belong in the program's file, because running them again would undo the learner's edits. */
-    public List<String> restorable(List<String> inputs) {
-        ProgramSource saved = program.readable().orElseGet(() -> program.parse(""));
+    public List<String> restorableInputs(List<String> inputs) {
+        ProgramSource saved = program.savedIfReadable().orElseGet(() -> program.parse(""));
         return inputs.stream()
                 .filter(each -> !belongsTo(saved, program.loader().parse(each))
                         && !program.layout(saved).isSetUp(program.loader().parse(each)))
@@ -110,7 +110,7 @@ public final class ProgramEdits {
     }
 
     private boolean isTypedMember(ParsedInput input) {
-        return !program.loader().isOpening() && !executed.contains(input) && typedMembers.contains(input);
+        return !program.loader().isOpening() && !executedActions.contains(input) && typedMembers.contains(input);
     }
 
     /** Compiles the input if it is a member, and otherwise returns empty. {@link #afterJava} writes an accepted member to the file. */
@@ -123,7 +123,7 @@ public final class ProgramEdits {
         ParsedInput input = ParsedInput.of(source);
         if (!hasBegunJava) {
             hasBegunJava = true;
-            takeOverPastedScript();
+            openPastedScript();
         }
         if (program.loader().isOpening() || isTypedMember(input)) {
             return true;
@@ -153,7 +153,7 @@ public final class ProgramEdits {
     }
 
     /** Treats a pasted program with set-up statements like an opened file, so that the statements keep their positions. */
-    private void takeOverPastedScript() throws InterruptedException {
+    private void openPastedScript() throws InterruptedException {
         ProgramSource pasted = new ProgramSource(typedMembers.text(), program.reader());
         Optional<ProgramSource> copy =
                 program.otherFiles().copyOfScript(pasted).filter(any -> !examples.contain(pasted.text()));
@@ -171,14 +171,14 @@ public final class ProgramEdits {
         }
         if (program.loader().noteOpened(lesson, input, evaluation)) {
             notices.noteChanged();
-        } else if (!examples.contain(source) && !executed.contains(input)) {
+        } else if (!examples.contain(source) && !executedActions.contains(input)) {
             snippetsOf(input, evaluation).forEach(this::afterTyped);
         } else if (evaluation.succeeded()) {
             program.loader().noteReplaced(lesson, input);
             script.forget(input.names());
             // An input that equals an example may still be the learner's own set-up statement, if it uses a variable
             // that the learner has typed.
-            if (!input.isDeclaration() && !executed.contains(input) && script.isUsedBy(input)) {
+            if (!input.isDeclaration() && !executedActions.contains(input) && script.hasVariableUsedBy(input)) {
                 afterTyped(input, true);
             }
         }
@@ -237,7 +237,7 @@ public final class ProgramEdits {
         }
         addUsedVariables();
         if (program.hasRequiredName(input)) {
-            script.noteTask();
+            script.noteTaskMethodActivity();
         }
     }
 
@@ -259,7 +259,7 @@ public final class ProgramEdits {
 
     /** Called after an editor has saved the file, because the edit may have added the first use of a typed variable. */
     public void afterEditor() {
-        script.noteTask();
+        script.noteTaskMethodActivity();
         addUsedVariables();
     }
 
@@ -343,10 +343,10 @@ public final class ProgramEdits {
     }
 
     private void beginOpening(ProgramSource copy) throws InterruptedException {
-        script.noteTask();
+        script.noteTaskMethodActivity();
         session.awaitReady();
         writer.replaceAll(copy);
-        executed.addAll(program.layout(copy).actions());
+        executedActions.addAll(program.layout(copy).actions());
         program.beginOpening(session, copy);
         session.interpreters().files().add(program.file().name(), copy.text());
     }
@@ -363,6 +363,6 @@ public final class ProgramEdits {
 
     /** Resets the program to the starter. In a later stage of a project, the starter is the program of the previous stage. */
     public void replaceWithStarter() throws IOException {
-        replaceWith(program.file().renewStart());
+        replaceWith(program.file().renewInitialText());
     }
 }

@@ -27,7 +27,7 @@ public final class ProgramFile implements EditedFile {
     private final Origin origin;
 
     /** The text that could not be written, paired with the version of the file that this text should have replaced. */
-    private @Nullable Saved unwritten;
+    private @Nullable Saved unwrittenText;
 
     /**
      * A text of the file.
@@ -44,10 +44,10 @@ public final class ProgramFile implements EditedFile {
     /** Supplies the text of a new file. */
     interface Origin {
         /** The exercise's starter code or, in a project with several stages, the program of the previous stage. */
-        String start() throws IOException;
+        String initialText() throws IOException;
 
         /** The code that an earlier release of Quorumbook has saved for this exercise. */
-        Optional<String> migrated() throws IOException;
+        Optional<String> legacyCode() throws IOException;
     }
 
     ProgramFile(LessonFiles files, LessonId lesson, Origin origin) {
@@ -62,7 +62,7 @@ public final class ProgramFile implements EditedFile {
     }
 
     /** The hidden file that stores the program's initial text. While the program equals that text, the learner has not changed it. */
-    private Path startCopy() {
+    private Path initialTextFile() {
         return path().resolveSibling("." + name() + ".start");
     }
 
@@ -70,59 +70,62 @@ public final class ProgramFile implements EditedFile {
     @Override
     public synchronized Saved read() throws IOException {
         Saved stored = stored();
-        return unwritten != null && unwritten.version().equals(stored.version()) ? Saved.of(unwritten.text()) : stored;
+        return unwrittenText != null && unwrittenText.version().equals(stored.version())
+                ? Saved.of(unwrittenText.text())
+                : stored;
     }
 
     private Saved stored() throws IOException {
         if (Files.exists(path())) {
             return Saved.of(SavedText.read(path(), MAX_BYTES));
         }
-        Optional<String> migrated = migrated();
-        return Saved.of(migrated.isPresent() ? migrated.get() : origin.start());
+        Optional<String> legacyCode = legacyCode();
+        return Saved.of(legacyCode.isPresent() ? legacyCode.get() : origin.initialText());
     }
 
-    private Optional<String> migrated() throws IOException {
-        return Files.exists(startCopy()) ? Optional.empty() : origin.migrated();
+    private Optional<String> legacyCode() throws IOException {
+        return Files.exists(initialTextFile()) ? Optional.empty() : origin.legacyCode();
     }
 
     /** Whether the text is still the initial one that Quorumbook wrote. */
     synchronized boolean isUntouched() throws IOException {
         // A shortcut: /submit calls this for every exercise, and building a starter with its task is slow.
         boolean hasNoTextYet =
-                unwritten == null && !Files.exists(path()) && migrated().isEmpty();
+                unwrittenText == null && !Files.exists(path()) && legacyCode().isEmpty();
         if (hasNoTextYet) {
             return true;
         }
-        boolean isOnDisk = Files.exists(path()) && Files.exists(startCopy());
-        return read().equals(Saved.of(isOnDisk ? SavedText.read(startCopy()) : origin.start()));
+        boolean isOnDisk = Files.exists(path()) && Files.exists(initialTextFile());
+        return read().equals(Saved.of(isOnDisk ? SavedText.read(initialTextFile()) : origin.initialText()));
     }
 
-    boolean isStart(String text) throws IOException {
-        return text.equals(origin.start());
+    boolean isInitialText(String text) throws IOException {
+        return text.equals(origin.initialText());
     }
 
     /** Returns the text that a new file would have now, and stores it as the initial text that {@link #isUntouched} compares with. */
-    synchronized String renewStart() throws IOException {
+    synchronized String renewInitialText() throws IOException {
         create();
-        String start = origin.start();
-        AtomicFiles.write(startCopy(), start);
+        String start = origin.initialText();
+        AtomicFiles.write(initialTextFile(), start);
         return start;
     }
 
     /** The next stage's initial text. An unchanged file's text is built again, because the previous stage may have changed. */
     synchronized String forNextStage() throws IOException {
-        return isUntouched() ? origin.start() : read().text();
+        return isUntouched() ? origin.initialText() : read().text();
     }
 
     /** Creates the file for an editor. An untouched file is regenerated if the language, the lesson or the previous stage has changed. */
     public synchronized void create() throws IOException {
         Saved before = read();
         boolean isUntouched = isUntouched();
-        String text = isUntouched ? origin.start() : before.text();
-        boolean isOutdated =
-                unwritten != null || !Files.exists(path()) || !Saved.of(text).equals(before);
+        String text = isUntouched ? origin.initialText() : before.text();
+        boolean isOutdated = unwrittenText != null
+                || !Files.exists(path())
+                || !Saved.of(text).equals(before);
         if (isOutdated && save(text, before.version()).isPresent() && isUntouched) {
-            AtomicFiles.write(startCopy(), text);
+            AtomicFiles.write(initialTextFile(), text);
         }
     }
 
@@ -139,8 +142,8 @@ public final class ProgramFile implements EditedFile {
         }
         AtomicBoolean isWritten = new AtomicBoolean();
         files.runLocked(() -> isWritten.set(replace(stored, text)));
-        if (!Files.exists(startCopy())) {
-            AtomicFiles.write(startCopy(), origin.start());
+        if (!Files.exists(initialTextFile())) {
+            AtomicFiles.write(initialTextFile(), origin.initialText());
         }
         return Optional.of(Saved.of(text)).filter(any -> isWritten.get());
     }
@@ -150,25 +153,29 @@ public final class ProgramFile implements EditedFile {
         if (exists && !Saved.of(SavedText.read(path(), MAX_BYTES)).equals(expected)) {
             return false;
         }
-        if (unwritten != null) {
+        if (unwrittenText != null) {
             // Back up the text that this write would lose: the file's text, or the unwritten text if another editor has
             // saved the file meanwhile.
-            files.keepCopy(lesson, unwritten.version().equals(expected.version()) ? expected.text() : unwritten.text());
+            files.keepCopy(
+                    lesson,
+                    unwrittenText.version().equals(expected.version()) ? expected.text() : unwrittenText.text());
         }
         PlainFile.write(path(), text);
-        unwritten = null;
+        unwrittenText = null;
         return true;
     }
 
     /** Remembers a text that could not be saved. {@link #read} returns that text, and the next save or {@link #create} writes it. */
     synchronized void keepInMemory(String text, String replaced) {
-        boolean continues = unwritten != null && unwritten.text().equals(replaced);
-        unwritten = new Saved(text, (continues ? Objects.requireNonNull(unwritten) : Saved.of(replaced)).version());
+        boolean replacesUnwrittenText =
+                unwrittenText != null && unwrittenText.text().equals(replaced);
+        unwrittenText = new Saved(
+                text, (replacesUnwrittenText ? Objects.requireNonNull(unwrittenText) : Saved.of(replaced)).version());
     }
 
     /** Writes the text that is only in memory, if there is one. */
     synchronized void flush() throws IOException {
-        if (unwritten != null) {
+        if (unwrittenText != null) {
             create();
         }
     }

@@ -40,7 +40,7 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
     }
 
     /** Whether the input changes a variable of the program, although no worker runs it. */
-    boolean isLeftOut(ProgramSource.LocatedInput input) {
+    boolean isSkippedVariableChange(ProgramSource.LocatedInput input) {
         return trialLinesIn(input).anyMatch(TrialLine::changesProgram);
     }
 

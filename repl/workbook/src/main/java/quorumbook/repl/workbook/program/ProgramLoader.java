@@ -38,15 +38,15 @@ final class ProgramLoader {
     private final CourseContent content;
     private final Interpreters java;
     private final LessonDefinitions definitions;
-    private final Map<String, ParsedInput> parsed = new HashMap<>();
+    private final Map<String, ParsedInput> parseCache = new HashMap<>();
 
     /** The snippets that came from each exercise's file. The stages of a project share one entry. */
     private final Map<LessonId, Set<ParsedInput>> fromFile = new HashMap<>();
 
-    private Optional<Version> loaded = Optional.empty();
+    private Optional<Version> loadedVersion = Optional.empty();
 
     /** The declarations of the loaded file that the prompt has yet to run, because it runs an opened file input by input. */
-    private final List<ParsedInput> pending = new ArrayList<>();
+    private final List<ParsedInput> pendingDeclarations = new ArrayList<>();
 
     private Optional<AttemptSession> lastAttempt = Optional.empty();
 
@@ -75,10 +75,10 @@ final class ProgramLoader {
     }
 
     ParsedInput parse(String input) {
-        if (parsed.size() > MAX_PARSED) {
-            parsed.clear();
+        if (parseCache.size() > MAX_PARSED) {
+            parseCache.clear();
         }
-        return parsed.computeIfAbsent(input, ParsedInput::of);
+        return parseCache.computeIfAbsent(input, ParsedInput::of);
     }
 
     private List<ParsedInput> declarationsAmong(List<String> snippets) {
@@ -109,11 +109,12 @@ final class ProgramLoader {
     }
 
     boolean hasLoaded(LessonId lesson, Version version) {
-        return loaded.filter(version::isSameAs).isPresent() && inSession().containsAll(fromFile(lesson));
+        return loadedVersion.filter(version::isSameAs).isPresent()
+                && inSession().containsAll(fromFile(lesson));
     }
 
     void forgetLoaded() {
-        loaded = Optional.empty();
+        loadedVersion = Optional.empty();
         wasUsed = false;
     }
 
@@ -162,8 +163,8 @@ final class ProgramLoader {
         noteDefined(lesson, declarations);
         storeHelpers(lesson, "", version.helpers());
         // A trial line that throws has run, and the program is usable.
-        if (failed.stream().allMatch(ProgramLoader::hasOnlyThrown)) {
-            loaded = Optional.of(version);
+        if (failed.stream().allMatch(ProgramLoader::failedOnlyWithExceptions)) {
+            loadedVersion = Optional.of(version);
         }
         return failed;
     }
@@ -176,15 +177,15 @@ final class ProgramLoader {
                                 && input.withFinalSemicolon().contains(each.withFinalSemicolon())));
     }
 
-    static boolean hasOnlyThrown(Evaluation evaluation) {
+    static boolean failedOnlyWithExceptions(Evaluation evaluation) {
         return evaluation.results().stream().allMatch(each -> each.succeeded() || each instanceof Result.Thrown);
     }
 
     /** Replaces the program's class in the session, defines the helpers, and returns the members of the class. */
     private List<String> declare(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
-        List<ParsedInput> withValues = declarationsAmong(java.initializedVariables());
+        List<ParsedInput> initializedVariables = declarationsAmong(java.initializedVariables());
         List<ParsedInput> trialLinesThatRan = version.layout().declarations().stream()
-                .filter(each -> !version.layout().hasMember(each) && isAmong(withValues, each))
+                .filter(each -> !version.layout().hasMember(each) && isAmong(initializedVariables, each))
                 .toList();
         lastAttempt = Optional.of(version.attempt());
         wasUsed = false;
@@ -209,8 +210,8 @@ final class ProgramLoader {
      */
     private void unload(
             LessonId lesson, List<ParsedInput> next, List<ParsedInput> trialLines, Predicate<ParsedInput> obsolete) {
-        loaded = Optional.empty();
-        pending.clear();
+        loadedVersion = Optional.empty();
+        pendingDeclarations.clear();
         List<String> predefined = Predefined.allImports();
         List<ParsedInput> removed = Stream.concat(
                         fromFile(lesson).stream(),
@@ -237,7 +238,7 @@ final class ProgramLoader {
     /** Records a typed declaration that was written to the file, and forces a reload, as the snippet may have replaced a member. */
     void noteTyped(LessonId lesson, ParsedInput typed) {
         noteDefined(lesson, List.of(typed));
-        loaded = Optional.empty();
+        loadedVersion = Optional.empty();
     }
 
     /** Records that these declarations are in the file, so that the session's versions of them are not treated as helpers. */
@@ -261,43 +262,43 @@ final class ProgramLoader {
     /** Records that the input has redefined names in the session, so that they no longer come from the file. */
     void noteReplaced(LessonId lesson, ParsedInput input) {
         if (fromFile(lesson).removeIf(input::redefines)) {
-            loaded = Optional.empty();
+            loadedVersion = Optional.empty();
         }
     }
 
     /** Forces a reload if the rejected input redefines a name of the program, because the session refuses a check until a reload. */
     void noteRejected(LessonId lesson, ParsedInput input) {
         boolean mayBeChecked = Stream.concat(
-                        fromFile(lesson).stream(), loaded.stream().flatMap(each -> each.helpers().stream()))
+                        fromFile(lesson).stream(), loadedVersion.stream().flatMap(each -> each.helpers().stream()))
                 .anyMatch(input::redefines);
-        loaded = loaded.filter(any -> !mayBeChecked);
+        loadedVersion = loadedVersion.filter(any -> !mayBeChecked);
     }
 
     /** Replaces the program's class, for a prompt that is about to run the declarations one by one. */
     void beginOpening(LessonId lesson, Version version, Predicate<ParsedInput> obsolete) {
         declare(lesson, version, obsolete);
-        pending.addAll(version.layout().declarations());
-        loaded = Optional.of(version);
+        pendingDeclarations.addAll(version.layout().declarations());
+        loadedVersion = Optional.of(version);
     }
 
     boolean isOpening() {
-        return !pending.isEmpty();
+        return !pendingDeclarations.isEmpty();
     }
 
     /** Records that a pending declaration has run. Returns false if the input is not a pending declaration. */
     boolean noteOpened(LessonId lesson, ParsedInput input, Evaluation evaluation) {
-        boolean wasPending = pending.remove(input);
+        boolean wasPending = pendingDeclarations.remove(input);
         if (wasPending) {
             noteDefined(lesson, List.of(input));
-            loaded = loaded.filter(any -> evaluation.succeeded());
+            loadedVersion = loadedVersion.filter(any -> evaluation.succeeded());
         }
         return wasPending;
     }
 
     /** Forces a reload if declarations are still pending, for example after Ctrl-C. */
     void endOpening() {
-        loaded = loaded.filter(any -> pending.isEmpty());
-        pending.clear();
+        loadedVersion = loadedVersion.filter(any -> pendingDeclarations.isEmpty());
+        pendingDeclarations.clear();
     }
 
     /**

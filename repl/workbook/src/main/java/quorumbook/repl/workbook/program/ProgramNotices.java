@@ -38,7 +38,7 @@ public final class ProgramNotices {
     /** The errors or warnings that are new since the last call. */
     Page afterTyping() {
         Optional<ProgramSource> saved =
-                program.readable().filter(each -> hasChanged || !warnedLines.containsAll(script.leftOut(each)));
+                program.savedIfReadable().filter(each -> hasChanged || !warnedLines.containsAll(script.leftOut(each)));
         List<CompileProblem> errors =
                 saved.filter(any -> hasChanged).map(program::compileErrors).orElse(List.of());
         hasChanged = false;
@@ -52,7 +52,7 @@ public final class ProgramNotices {
     }
 
     /** Notes on the file's variables that are not fields, because mistaking such a variable for a field can cause a failure. */
-    public Page trialVariables(ProgramSource saved) {
+    public Page nonFieldVariableNotes(ProgramSource saved) {
         return page(TrialLine.notes(program.layout(saved).trialLines()));
     }
 

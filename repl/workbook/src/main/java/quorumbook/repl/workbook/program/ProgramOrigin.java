@@ -24,12 +24,12 @@ public record ProgramOrigin(
         Starter starter, Optional<ProgramFile> stageBefore, LessonFiles definitions, InputReader reader)
         implements ProgramFile.Origin {
     @Override
-    public String start() throws IOException {
+    public String initialText() throws IOException {
         return starter.withTask(stageBefore.isPresent() ? stageBefore.get().forNextStage() : starter.code());
     }
 
     @Override
-    public Optional<String> migrated() throws IOException {
+    public Optional<String> legacyCode() throws IOException {
         Optional<String> stored = definitions.read(starter.lesson()).filter(text -> !text.isBlank());
         if (stored.isEmpty()) {
             return stored;
@@ -46,10 +46,10 @@ public record ProgramOrigin(
                 .anyMatch(each -> each.redefines(part)
                         || (part.isMethod() && each.methods().containsAll(part.names())));
         boolean isComplete = starter.requiredMethods().stream().allMatch(isWritten);
-        String rest = isComplete
+        String missingStarterCode = isComplete
                 ? ""
                 : new ProgramSource(starter.code(), reader).without(isWritten).text();
-        return Optional.of(starter.withTask((code + rest).stripTrailing() + "\n"));
+        return Optional.of(starter.withTask((code + missingStarterCode).stripTrailing() + "\n"));
     }
 
     /** The text of the stored copies of files opened with {@code /open}. Only these copies have the comments between definitions. */

@@ -15,17 +15,21 @@ import quorumbook.repl.input.InputReader;
 
 /** The programs of all programming exercises, each in {@code programs/TRACK/NAME.jsh}. Thread-safe. */
 public final class ProgramStore {
-    private final Path data;
+    private final Path dataFolder;
     private final CourseContent content;
-    private final Starter.Tasks tasks;
+    private final Starter.TaskExtractors taskExtractors;
     private final SessionHost host;
     private final ProgramLoader loader;
     private final Map<LessonId, LearnerProgram> programs = new HashMap<>();
 
     public ProgramStore(
-            Path data, CourseContent content, SessionHost host, LessonDefinitions definitions, Starter.Tasks tasks) {
-        this.tasks = tasks;
-        this.data = data;
+            Path dataFolder,
+            CourseContent content,
+            SessionHost host,
+            LessonDefinitions definitions,
+            Starter.TaskExtractors taskExtractors) {
+        this.taskExtractors = taskExtractors;
+        this.dataFolder = dataFolder;
         this.content = content;
         this.host = host;
         this.loader = new ProgramLoader(content, host.interpreters(), definitions);
@@ -38,13 +42,13 @@ public final class ProgramStore {
 
     public synchronized Optional<LearnerProgram> of(LessonId lesson) {
         if (!programs.containsKey(lesson) && content.asksForProgram(lesson)) {
-            Starter starter = new Starter(content, lesson, tasks);
+            Starter starter = new Starter(content, lesson, taskExtractors);
             ProgramOrigin origin = new ProgramOrigin(
                     starter,
                     content.stageBefore(lesson).flatMap(this::file),
-                    new LessonFiles(data.resolve("definitions")),
+                    new LessonFiles(dataFolder.resolve("definitions")),
                     new InputReader(host.interpreters()::isUnfinished));
-            ProgramFile file = new ProgramFile(new LessonFiles(data.resolve("programs")), lesson, origin);
+            ProgramFile file = new ProgramFile(new LessonFiles(dataFolder.resolve("programs")), lesson, origin);
             programs.put(lesson, new LearnerProgram(starter, file, host, loader));
         }
         return Optional.ofNullable(programs.get(lesson));
@@ -63,12 +67,12 @@ public final class ProgramStore {
 
     /** The file that {@code /edit} opens in the playground, or in a lesson that asks for no program. */
     public Path scratchFile(LabId location) {
-        return data.resolve("programs").resolve(location + ".jsh");
+        return dataFolder.resolve("programs").resolve(location + ".jsh");
     }
 
     /** Writes the text to a new numbered file beside the scratch file, and returns that file. */
     public Path keepScratchCopy(LabId location, String text) throws IOException {
-        return new LessonFiles(data.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
+        return new LessonFiles(dataFolder.resolve("programs")).lockAndKeepCopy(LessonId.of(location.toString()), text);
     }
 
     /** The lesson itself if the learner has written code for it, or else the project's nearest earlier stage with such code. */

@@ -30,7 +30,7 @@ import quorumbook.repl.workbook.handin.HandInLines;
 public record ProgramSubmission(
         LearnerProgram program, AttemptSession session, Examples examples, List<String> inputs) {
     /** Java can reach the cluster only through these methods, or through a predefined client. */
-    private static final Set<String> ADDRESSES = Set.of("connectString(", "bootstrapServers(");
+    private static final Set<String> ADDRESS_METHODS = Set.of("connectString(", "bootstrapServers(");
 
     private static final Pattern ONLY_READS =
             Pattern.compile("zk\\s+(?:ls|get|stat|getAcl)\\b|kafka-.*--(?:describe|list)\\b");
@@ -40,23 +40,24 @@ public record ProgramSubmission(
      * @param leftOut the typed statements that changed a variable of the program, but are not in its file
      */
     public String text(ProgramSource code, String header, List<String> leftOut) {
-        List<ParsedInput> typed = typed(code);
+        List<ParsedInput> typed = neededTypedInputs(code);
         List<ParsedInput> helpers = program.helpersOf(
                 Stream.concat(code.inputs().stream(), typed.stream()).toList());
         ProgramLayout layout = program.layout(code);
-        List<String> everything = Stream.of(code.inputs(), helpers, typed)
+        List<String> allInputTexts = Stream.of(code.inputs(), helpers, typed)
                 .flatMap(List::stream)
                 .map(ParsedInput::text)
                 .toList();
         // Remove any old header, which the file has if the learner has opened an earlier hand-in.
         String body = Submission.withoutHeader(
                 program.starter().lesson().toString(),
-                code.map(each -> written(each, layout, everything)).text());
-        String marks = leftOut.stream().map(each -> "\n" + asLeftOut(each)).collect(Collectors.joining());
+                code.map(each -> submittedText(each, layout, allInputTexts)).text());
+        String leftOutComments =
+                leftOut.stream().map(each -> "\n" + asLeftOut(each)).collect(Collectors.joining());
         String all = new SubmittedProgram(
-                        body + marks,
-                        InputReader.write(withGivenNames(helpers, everything)),
-                        InputReader.write(withGivenNames(typed, everything)))
+                        body + leftOutComments,
+                        InputReader.write(withGivenNames(helpers, allInputTexts)),
+                        InputReader.write(withGivenNames(typed, allInputTexts)))
                 .text();
         String headerPlaceholder = "//\n//\n";
         return all.startsWith(headerPlaceholder)
@@ -81,10 +82,10 @@ public record ProgramSubmission(
     }
 
     /** The text to hand in for an input of the file. A statement or command that has run is commented out, as the typed inputs have it. */
-    private String written(ProgramSource.LocatedInput placed, ProgramLayout layout, List<String> everything) {
+    private String submittedText(ProgramSource.LocatedInput placed, ProgramLayout layout, List<String> allInputTexts) {
         ParsedInput input = placed.input();
         boolean isAction = !layout.isLoaded(placed);
-        if (isAction && layout.isLeftOut(placed)) {
+        if (isAction && layout.isSkippedVariableChange(placed)) {
             return asLeftOut(input.text());
         }
         boolean hasRun = session.typedLines().all().stream()
@@ -92,19 +93,19 @@ public record ProgramSubmission(
                         typed.text().equals(input.text()) || typed.text().startsWith(input.text() + " //"));
         return hasRun && isAction
                 ? input.text().replaceAll("(?m)^", "// ")
-                : withGivenNames(List.of(input), everything).get(0);
+                : withGivenNames(List.of(input), allInputTexts).get(0);
     }
 
-    private List<String> withGivenNames(List<ParsedInput> inputs, List<String> everything) {
+    private List<String> withGivenNames(List<ParsedInput> inputs, List<String> allInputTexts) {
         return HandInLines.withGivenNames(
-                ParsedInput.texts(inputs), session.given().values(), everything);
+                ParsedInput.texts(inputs), session.given().values(), allInputTexts);
     }
 
     /**
      * The typed inputs that a check or the program may depend on. Calls of the program are left out, because they ran earlier versions of
      * it. The lesson's examples are left out too, except in a teacher's exercise, whose check may need what the examples created.
      */
-    private List<ParsedInput> typed(ProgramSource code) {
+    private List<ParsedInput> neededTypedInputs(ProgramSource code) {
         boolean keepsExamples = program.starter()
                 .content()
                 .customFolder()
@@ -135,24 +136,24 @@ public record ProgramSubmission(
                 .filter(each -> Stream.concat(program.layout(code).declarations().stream(), helpers.stream())
                         .noneMatch(each::redefines))
                 .toList();
-        List<ParsedInput> own = LineSelection.withTheirDeclarations(
+        List<ParsedInput> selectedInputs = LineSelection.withTheirDeclarations(
                 LineSelection.withoutUsersOf(
                         unavailable,
                         Stream.concat(removedHelpers.stream(), candidates.stream())
                                 .toList(),
                         session.given().values().keySet()),
-                each -> candidates.contains(each) && (keepsExamples || mayBeSetUp(each.text())));
-        boolean commandsUseVariables = own.stream()
+                each -> candidates.contains(each) && (keepsExamples || mayPrepareCluster(each.text())));
+        boolean commandsUseVariables = selectedInputs.stream()
                 .flatMap(each -> each.names().stream())
-                .anyMatch(name -> own.stream()
+                .anyMatch(name -> selectedInputs.stream()
                         .anyMatch(each -> Language.of(each.text()) != Language.JAVA && LineSelection.uses(each, name)));
-        boolean keepsJava = commandsUseVariables || usesCluster(own, code);
-        return own.stream()
+        boolean keepsJava = commandsUseVariables || usesCluster(selectedInputs, code);
+        return selectedInputs.stream()
                 .filter(each -> keepsJava || Language.of(each.text()) != Language.JAVA)
                 .toList();
     }
 
-    private boolean mayBeSetUp(String input) {
+    private boolean mayPrepareCluster(String input) {
         return Language.of(input) == Language.COMMAND
                 ? !examples.onlyTriesProgram(input)
                 : !(examples.contain(input) || ONLY_READS.matcher(input).lookingAt());
@@ -162,13 +163,15 @@ public record ProgramSubmission(
         List<ParsedInput> definitions = Stream.concat(code.declarations().stream(), program.availableHelpers().stream())
                 .toList();
         return Stream.concat(java.stream(), ParsedInput.neededBy(java, definitions).stream())
-                .anyMatch(each -> !Collections.disjoint(each.uses(), ADDRESSES)
+                .anyMatch(each -> !Collections.disjoint(each.uses(), ADDRESS_METHODS)
                         || Predefined.namesAClient(String.join(" ", each.uses())));
     }
 
     /** Whether the file has all of the learner's work, so that a check needs none of the inputs. */
     public boolean isAllInFile() {
         return program.hasOwnCode()
-                && program.readable().filter(code -> typed(code).isEmpty()).isPresent();
+                && program.savedIfReadable()
+                        .filter(code -> neededTypedInputs(code).isEmpty())
+                        .isPresent();
     }
 }

@@ -35,8 +35,9 @@ record ProgramWriter(
                 .collect(Collectors.joining(", "));
         write(
                 before -> SourceEdits.withSetUp(layout.apply(before), additions, comments),
-                before ->
-                        Texts.of("Added the set-up of {0} to {1}. To undo: {2}", variables, file.name(), undo(before)));
+                before -> Texts.of(
+                        "Added the set-up of {0} to {1}. To undo: {2}",
+                        variables, file.name(), backUpAndBuildUndoCommand(before)));
     }
 
     /** Writes a typed declaration or block to the file. {@code superseded} selects further inputs of the file that it replaces. */
@@ -52,10 +53,12 @@ record ProgramWriter(
                 before -> {
                     if (replacesVariable(before, typed)
                             && !layout.apply(before).setUpOf(typed.names()).isEmpty()) {
-                        return aboutSetUp(typed, before);
+                        return replacedSetUpMessage(typed, before);
                     }
                     if (!typed.isDeclaration()) {
-                        return Texts.of("Wrote the initializer block to {0}. To undo: {1}", file.name(), undo(before));
+                        return Texts.of(
+                                "Wrote the initializer block to {0}. To undo: {1}",
+                                file.name(), backUpAndBuildUndoCommand(before));
                     }
                     if (before.inputs().stream().anyMatch(isReplaced)) {
                         String replaced = names(
@@ -64,7 +67,9 @@ record ProgramWriter(
                                         .filter(isReplaced)
                                         .flatMap(each -> each.declarations().stream()
                                                 .filter(old -> superseded.test(each) || typed.replaces(old))));
-                        return Texts.of("Replaced {0} in {1}. To undo: {2}", replaced, file.name(), undo(before));
+                        return Texts.of(
+                                "Replaced {0} in {1}. To undo: {2}",
+                                replaced, file.name(), backUpAndBuildUndoCommand(before));
                     }
                     String sameNamed =
                             labels(declared(before).filter(each -> typed.names().contains(each.name())));
@@ -76,24 +81,27 @@ record ProgramWriter(
                                     "/drop " + String.join(" ", typed.names()))
                             : Texts.of(
                                     "Added {0} to {1}, which still has {2} too. To undo: {3}",
-                                    labels(typed.declarations().stream()), file.name(), sameNamed, undo(before));
+                                    labels(typed.declarations().stream()),
+                                    file.name(),
+                                    sameNamed,
+                                    backUpAndBuildUndoCommand(before));
                 });
     }
 
-    private String aboutSetUp(ParsedInput variable, ProgramSource before) throws IOException {
+    private String replacedSetUpMessage(ParsedInput variable, ProgramSource before) throws IOException {
         ProgramLayout old = layout.apply(before);
         String name = labels(variable.declarations().stream());
-        List<String> kept = old.setUpOf(variable.names()).stream()
+        List<String> remainingSetUp = old.setUpOf(variable.names()).stream()
                 .filter(each -> !old.setUpOnlyOf(variable.names()).contains(each))
                 .map(each -> each.input().text().lines().findFirst().orElse(""))
                 .toList();
-        return kept.isEmpty()
+        return remainingSetUp.isEmpty()
                 ? Texts.of(
                         "Replaced {0} in {1}, and removed its earlier set-up. To undo: {2}",
-                        name, file.name(), undo(before))
+                        name, file.name(), backUpAndBuildUndoCommand(before))
                 : Texts.of(
                         "Replaced {0} in {1}. Of its set-up, only \"{2}\" stays and changes it again, because another variable needs that too. To undo: {3}",
-                        name, file.name(), String.join(" ", kept), undo(before));
+                        name, file.name(), String.join(" ", remainingSetUp), backUpAndBuildUndoCommand(before));
     }
 
     private static boolean replacesVariable(ProgramSource program, ParsedInput typed) {
@@ -112,11 +120,16 @@ record ProgramWriter(
                 },
                 before -> Texts.of(
                         "Removed {0} from {1}. To undo: {2}",
-                        names(before, declared(before).filter(removed)), file.name(), undo(before)));
+                        names(before, declared(before).filter(removed)),
+                        file.name(),
+                        backUpAndBuildUndoCommand(before)));
     }
 
     void replaceAll(ProgramSource next) {
-        write(any -> next, before -> Texts.of("Replaced all of {0}. To undo: {1}", file.name(), undo(before)));
+        write(
+                any -> next,
+                before ->
+                        Texts.of("Replaced all of {0}. To undo: {1}", file.name(), backUpAndBuildUndoCommand(before)));
     }
 
     static Stream<Declaration> declared(ProgramSource program) {
@@ -138,8 +151,8 @@ record ProgramWriter(
     }
 
     /** Backs up {@code before}, unless it is the file's initial text, and returns the command that restores it. */
-    private String undo(ProgramSource before) throws IOException {
-        if (file.isStart(before.text())) {
+    private String backUpAndBuildUndoCommand(ProgramSource before) throws IOException {
+        if (file.isInitialText(before.text())) {
             return "/edit --starter";
         }
         Path copy = file.keepCopy(before.text());
@@ -149,7 +162,7 @@ record ProgramWriter(
 
     @FunctionalInterface
     private interface Announcement {
-        String about(ProgramSource before) throws IOException;
+        String message(ProgramSource before) throws IOException;
     }
 
     /** Applies the edit to the latest text, and retries if another editor saves meanwhile. */
@@ -162,7 +175,7 @@ record ProgramWriter(
             }
             try {
                 // Building the announcement also saves the copy for undo, which must exist before the file changes.
-                String line = announcement.about(before);
+                String line = announcement.message(before);
                 if (file.save(after.text(), ProgramFile.Saved.of(before.text()).version())
                         .isPresent()) {
                     screen.show(Page.of(Span.plain(line)));

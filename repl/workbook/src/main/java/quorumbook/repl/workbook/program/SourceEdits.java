@@ -35,8 +35,8 @@ public final class SourceEdits {
         List<LocatedInput> old = matching(program, each -> typed.redefines(each) || superseded.test(each))
                 .toList();
         if (old.isEmpty()) {
-            return inOrder(
-                    program.insert(usualPlace(program, typed), lines(comments.stream(), typed.withFinalSemicolon())),
+            return inDependencyOrder(
+                    program.insert(insertionLine(program, typed), lines(comments.stream(), typed.withFinalSemicolon())),
                     typed);
         }
         // Edit from the bottom up, so that the line numbers of the remaining matches stay valid.
@@ -49,7 +49,7 @@ public final class SourceEdits {
         ParsedInput earlier = old.get(0).input();
         List<String> above = ProgramSource.commentsAbove(earlier, program.text());
         List<String> lines = lines(comments.stream().filter(line -> !above.contains(line)), merged(earlier, typed));
-        return inOrder(result.replace(old.get(0), String.join("\n", lines)), typed);
+        return inDependencyOrder(result.replace(old.get(0), String.join("\n", lines)), typed);
     }
 
     /** The program with these typed variables and statements. */
@@ -88,7 +88,7 @@ public final class SourceEdits {
         return matching(program, isUsed.or(isEarlierSetUp).or(hasSeenOldValue))
                 .reduce((upper, lower) -> lower)
                 .map(last -> program.insertBelow(last, lines))
-                .orElseGet(() -> program.insert(usualPlace(program, statement.input()), lines));
+                .orElseGet(() -> program.insert(insertionLine(program, statement.input()), lines));
     }
 
     /** The program without the statements that set up these variables, except those that another variable needs too. */
@@ -142,7 +142,7 @@ public final class SourceEdits {
      * The line at which a new input is inserted. Imports go to the top. Fields and their set-up go below the earlier fields, but above any
      * statement or field that uses them. Methods and types go last.
      */
-    private static int usualPlace(ProgramSource program, ParsedInput typed) {
+    private static int insertionLine(ProgramSource program, ParsedInput typed) {
         if (typed.isImport() && !program.locatedInputs().isEmpty()) {
             return program.locatedInputs().stream()
                     .takeWhile(each -> each.input().isImport())
@@ -173,23 +173,23 @@ public final class SourceEdits {
                 .toList();
         Predicate<ParsedInput> mayPrepare =
                 each -> !each.isDeclaration() && used.stream().anyMatch(each::needs);
-        int usual = matching(program, isField.or(mayPrepare))
+        int defaultLine = matching(program, isField.or(mayPrepare))
                 .mapToInt(LocatedInput::end)
                 .reduce(firstMethod, Math::max);
         return matching(program, each -> each.needs(typed) && !TypedMembers.isMethodOrType(each))
                 .mapToInt(program::startOfComments)
-                .reduce(usual, Math::min);
+                .reduce(defaultLine, Math::min);
     }
 
     /**
      * Moves up the variables that an initializer needs after this edit, because fields are initialized from the top down. Other members may
      * be in any order. Nothing moves down, so no use ends up above its declaration.
      */
-    private static ProgramSource inOrder(ProgramSource program, ParsedInput typed) {
+    private static ProgramSource inDependencyOrder(ProgramSource program, ParsedInput typed) {
         List<ParsedInput> all = program.declarations();
         ProgramSource result = program;
         for (ParsedInput user : all) {
-            boolean isAffected = typed.redefines(user) || (user.isVariable() && reaches(user, typed, all));
+            boolean isAffected = typed.redefines(user) || (user.isVariable() && dependsOn(user, typed, all));
             for (ParsedInput needed : isAffected ? prerequisites(user, all) : List.<ParsedInput>of()) {
                 Optional<LocatedInput> upper = matching(result, user::equals).findFirst();
                 Optional<LocatedInput> lower = matching(result, needed::equals).findFirst();
@@ -220,7 +220,7 @@ public final class SourceEdits {
         List<ParsedInput> needed = user.isVariable() ? ParsedInput.neededBy(List.of(user), all) : List.of();
         return all.stream()
                 .filter(each -> haveSameCallableMethod(user, each, all)
-                        || (each.isVariable() && needed.contains(each) && !reaches(each, user, all)))
+                        || (each.isVariable() && needed.contains(each) && !dependsOn(each, user, all)))
                 .toList();
     }
 
@@ -238,7 +238,7 @@ public final class SourceEdits {
                 && !Collections.disjoint(one.methods(), other.methods());
     }
 
-    private static boolean reaches(ParsedInput user, ParsedInput used, List<ParsedInput> all) {
+    private static boolean dependsOn(ParsedInput user, ParsedInput used, List<ParsedInput> all) {
         return ParsedInput.neededBy(List.of(user), all).stream().anyMatch(used::redefines);
     }
 

@@ -21,15 +21,15 @@ import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
 
 /** The initial text of an exercise's file: the task as a comment, followed by the starter code, in the current language. */
-public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
+public record Starter(CourseContent content, LessonId lesson, TaskExtractors tasks) {
     /** The number of columns that the built-in editor shows beside its line numbers, in a window that is 80 columns wide. */
     private static final int WIDTH = 71;
 
     private static final String END_OF_TASK = "// " + "-".repeat(WIDTH - 3);
     private static final Pattern TASK_COMMENT = Pattern.compile("\\A(?://.*\n)+?" + END_OF_TASK + "\n+");
 
-    /** Functions that extract the task from a lesson: {@code whole} as plain text, and only its {@code rules} as Markdown. */
-    public record Tasks(Function<Lesson, String> whole, Function<Lesson, String> rules) {}
+    /** Functions that extract the task from a lesson: {@code fullText} as plain text, and only its {@code rules} as Markdown. */
+    public record TaskExtractors(Function<Lesson, String> fullText, Function<Lesson, String> rules) {}
 
     String code() {
         return content.starter(content.firstStage(lesson))
@@ -43,7 +43,7 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
 
     /** The names of the methods that the check calls: the exercise's required methods, and starter methods that the task quotes. */
     Set<String> requiredNames() {
-        String task = tasks.whole().apply(content.lesson(lesson)).replaceAll("\\s+", " ");
+        String task = tasks.fullText().apply(content.lesson(lesson)).replaceAll("\\s+", " ");
         Set<String> names = new HashSet<>(RequiredMethods.of(content.lab(lesson).orElseThrow()));
         declarations().stream()
                 .filter(each -> each.isMethod() && task.contains(each.signature()))
@@ -65,7 +65,7 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
     String withTask(String code) {
         String rules = tasks.rules().apply(Translator.current().lesson(content.lesson(lesson)));
         Page task = Page.builder()
-                .markdown(withoutValues(rules))
+                .markdown(replacePlaceholders(rules))
                 .gap()
                 .line(Span.plain("/task shows this task with your values and your last result."))
                 .build();
@@ -79,7 +79,7 @@ public record Starter(CourseContent content, LessonId lesson, Tasks tasks) {
     }
 
     /** Replaces placeholders by {@code $app} in commands and {@code given("app")} in Java, as the file outlives an attempt's values. */
-    private static String withoutValues(String task) {
+    private static String replacePlaceholders(String task) {
         return task.replaceAll("\"\\$\\{(\\w+)}\"", "given(\"$1\")")
                 .replaceAll("\"\\$\\{(\\w+)}", "given(\"$1\") + \"")
                 .replaceAll("\\$\\{(\\w+)}", "\\$$1");

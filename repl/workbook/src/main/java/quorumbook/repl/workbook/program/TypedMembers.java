@@ -28,7 +28,7 @@ final class TypedMembers {
     private @Nullable ProgramLayout layout;
 
     /** The saved program with all members of the text added, so that one compilation finds the errors of all members. */
-    private @Nullable Compiled together;
+    private @Nullable Compiled compiledWithAllMembers;
 
     private record Compiled(String text, List<CompileProblem> errors) {
         /** The member's errors, with positions relative to it. Empty if a later version has replaced the member. */
@@ -108,12 +108,13 @@ final class TypedMembers {
 
     /** Compiles a member within the program. No code runs, and the file is not changed. */
     Evaluation compile(ParsedInput member) {
-        if (together == null) {
-            together = compileWith(inputs().stream()
+        if (compiledWithAllMembers == null) {
+            compiledWithAllMembers = compileWith(inputs().stream()
                     .filter(each -> each.isImport() || each.isVariable() || contains(each))
                     .toList());
         }
-        List<CompileProblem> errors = together.errorsOf(member)
+        List<CompileProblem> errors = compiledWithAllMembers
+                .errorsOf(member)
                 .or(() -> compileWith(List.of(member)).errorsOf(member))
                 .orElse(List.of());
         boolean isNew = program.saved().declarations().stream().noneMatch(member::redefines);

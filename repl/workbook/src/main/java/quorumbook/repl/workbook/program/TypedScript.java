@@ -29,10 +29,10 @@ final class TypedScript {
 
     private final LearnerProgram program;
     private final List<Line> lines = new ArrayList<>();
-    private final Set<String> leftOut = new LinkedHashSet<>();
+    private final Set<String> leftOutStatements = new LinkedHashSet<>();
 
-    /** The program's text at the time when the statements in {@link #leftOut} changed its variables. */
-    private String changedProgram = "";
+    /** The program's text at the time when the statements in {@link #leftOutStatements} changed its variables. */
+    private String programTextAtChange = "";
 
     /** The last call of a method that the task asks for; empty if there was no such call since those methods last changed. */
     private Optional<ParsedInput> lastCall = Optional.empty();
@@ -100,7 +100,7 @@ final class TypedScript {
     }
 
     /** Whether the statement uses a variable that the learner has typed. */
-    boolean isUsedBy(ParsedInput statement) {
+    boolean hasVariableUsedBy(ParsedInput statement) {
         return lines.stream().anyMatch(each -> statement.needs(each.input));
     }
 
@@ -117,17 +117,17 @@ final class TypedScript {
         }
         Line line = new Line(statement, false);
         lines.add(line);
-        List<Line> related = related();
+        List<Line> related = relatedLines();
         if (related.contains(line)) {
             List<ParsedInput> task =
                     Stream.concat(savedMethods().stream(), lastCall.stream()).toList();
             ProgramLayout layout = layoutOf(savedFieldsBefore(related), task, inputs(related));
             List<LocatedInput> placed = layout.source().locatedInputs();
-            if (layout.isLeftOut(placed.get(placed.size() - 1))) {
+            if (layout.isSkippedVariableChange(placed.get(placed.size() - 1))) {
                 lines.remove(line);
-                leftOut.retainAll(leftOut(program.saved()));
-                leftOut.add(statement.text());
-                changedProgram = program.saved().text();
+                leftOutStatements.retainAll(leftOut(program.saved()));
+                leftOutStatements.add(statement.text());
+                programTextAtChange = program.saved().text();
             }
         }
     }
@@ -141,13 +141,13 @@ final class TypedScript {
     }
 
     /** Records that a method of the task was typed, edited or called, so that the lines typed so far are no longer recent. */
-    void noteTask() {
+    void noteTaskMethodActivity() {
         lines.forEach(each -> each.isRecent = false);
         lastCall = Optional.empty();
     }
 
     private void noteCall(ParsedInput call) {
-        noteTask();
+        noteTaskMethodActivity();
         lastCall = Optional.of(call);
     }
 
@@ -156,12 +156,12 @@ final class TypedScript {
      * variables again.
      */
     List<String> leftOut(ProgramSource saved) {
-        return saved.text().equals(changedProgram) ? List.copyOf(leftOut) : List.of();
+        return saved.text().equals(programTextAtChange) ? List.copyOf(leftOutStatements) : List.of();
     }
 
     /** The set-up statements that the file lacks, and the variables that they need, in the order of typing. Each is returned only once. */
     List<Addition> additions() {
-        List<Line> related = related();
+        List<Line> related = relatedLines();
         if (related.stream().allMatch(each -> each.isInFile)) {
             return List.of();
         }
@@ -192,7 +192,7 @@ final class TypedScript {
                                                 typed.withFinalSemicolon().equals(other.text()))));
             }
         }
-        lines.removeAll(related.stream().filter(this::staysAnExperiment).toList());
+        lines.removeAll(related.stream().filter(this::canNeverBecomeSetUp).toList());
         return additions;
     }
 
@@ -200,7 +200,7 @@ final class TypedScript {
      * Whether the statement can no longer become set-up, because the program already uses all of its variables. Such statements are
      * dropped, since they would slow down every later input.
      */
-    private boolean staysAnExperiment(Line line) {
+    private boolean canNeverBecomeSetUp(Line line) {
         if (line.isInFile || line.input.isDeclaration()) {
             return false;
         }
@@ -215,7 +215,7 @@ final class TypedScript {
     }
 
     /** The typed lines that share names with the program, directly or through other lines. Only these lines need to be compiled. */
-    private List<Line> related() {
+    private List<Line> relatedLines() {
         List<ParsedInput> declared = program.saved().declarations().stream()
                 .filter(each -> !each.isImport())
                 .toList();
@@ -226,16 +226,18 @@ final class TypedScript {
                         && declared.stream().anyMatch(each.input::redefines))
                 .toList()
                 .forEach(each -> forget(each.input.names()));
-        List<Line> open =
+        List<Line> candidateLines =
                 lines.stream().filter(each -> !each.isInFile || each.isRecent).toList();
         Set<ParsedInput> reached = Dependencies.reachedFrom(
                 Stream.concat(
                                 declared.stream(),
                                 program.helpersOf(declared).stream().filter(ParsedInput::isVariable))
                         .toList(),
-                inputs(open),
+                inputs(candidateLines),
                 (one, other) -> one.needs(other) || other.needs(one));
-        return open.stream().filter(each -> reached.contains(each.input)).toList();
+        return candidateLines.stream()
+                .filter(each -> reached.contains(each.input))
+                .toList();
     }
 
     /** The file's fields and their set-up, without the statements that are also among the typed lines and would otherwise appear twice. */
@@ -263,8 +265,8 @@ final class TypedScript {
         return program.compiledLayout(new ProgramSource(text, program.reader()));
     }
 
-    private static List<ParsedInput> inputs(List<Line> some) {
-        return some.stream().map(each -> each.input).toList();
+    private static List<ParsedInput> inputs(List<Line> typedLines) {
+        return typedLines.stream().map(each -> each.input).toList();
     }
 
     private static int lineCount(ParsedInput input) {
