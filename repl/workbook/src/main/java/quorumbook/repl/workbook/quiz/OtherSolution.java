@@ -21,16 +21,16 @@ public record OtherSolution(String name, String advice, Optional<String> code) {
      * The other solutions, beginning with the solutions that the lesson describes, in the lesson's order. In a drill, the learner repairs a
      * problem whose cause is drawn from the seed. The repairs of other causes are left out, because the learner has yet to solve them.
      *
-     * @param right the answers whose code may be shown
+     * @param rightAnswers the answers whose code may be shown
      * @param seed the seed of the attempt that passed
      */
-    public static List<OtherSolution> of(Lesson lesson, Lab lab, List<Answer> right, long seed) {
+    public static List<OtherSolution> of(Lesson lesson, Lab lab, List<Answer> rightAnswers, long seed) {
         Map<String, OtherSolution> all = new LinkedHashMap<>();
         lesson.answerNotes()
                 .forEach(note ->
                         all.put(note.answer(), new OtherSolution(note.answer(), note.text(), Optional.empty())));
         all.putIfAbsent(modelName(lab, seed), new OtherSolution(modelName(lab, seed), "", Optional.empty()));
-        for (Answer answer : right) {
+        for (Answer answer : rightAnswers) {
             String advice = Optional.ofNullable(all.get(answer.name()))
                     .map(OtherSolution::advice)
                     .orElse("");
@@ -38,7 +38,7 @@ public record OtherSolution(String name, String advice, Optional<String> code) {
         }
         return all.values().stream()
                 .filter(each -> each.code().isPresent() || !each.advice().isEmpty())
-                .filter(each -> !(lab instanceof Drill drill) || each.repairsSameCause(drill, right, seed))
+                .filter(each -> !(lab instanceof Drill drill) || each.repairsSameCause(drill, rightAnswers, seed))
                 .toList();
     }
 
@@ -49,9 +49,9 @@ public record OtherSolution(String name, String advice, Optional<String> code) {
                 : "answer";
     }
 
-    private boolean repairsSameCause(Drill drill, List<Answer> right, long seed) {
+    private boolean repairsSameCause(Drill drill, List<Answer> rightAnswers, long seed) {
         return name.equals(modelName(drill, seed))
-                || right.stream()
+                || rightAnswers.stream()
                         .filter(answer -> answer.name().equals(name))
                         .anyMatch(answer -> drill.causes()
                                 .drawnBy(answer.seed())

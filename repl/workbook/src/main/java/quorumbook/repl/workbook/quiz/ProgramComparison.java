@@ -25,11 +25,12 @@ public record ProgramComparison(List<Phase> phases) {
         phases = List.copyOf(phases);
     }
 
-    public static ProgramComparison of(History own, Optional<History> model) {
-        List<Phase> modelPhases = model.filter(history -> Exercise.revisionOf(history) == Exercise.revisionOf(own))
+    public static ProgramComparison of(History learnerHistory, Optional<History> model) {
+        List<Phase> modelPhases = model.filter(
+                        history -> Exercise.revisionOf(history) == Exercise.revisionOf(learnerHistory))
                 .map(ProgramComparison::phasesOf)
                 .orElse(List.of());
-        return new ProgramComparison(phasesOf(own).stream()
+        return new ProgramComparison(phasesOf(learnerHistory).stream()
                 .map(phase -> new Phase(
                         phase.name(),
                         phase.cases(),

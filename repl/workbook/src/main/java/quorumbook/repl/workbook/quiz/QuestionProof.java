@@ -25,7 +25,7 @@ public final class QuestionProof {
         QuestionProof proof = new QuestionProof(lesson, answers);
         lesson.answerNotes().forEach(proof::checkNote);
         for (Question question : lesson.questions()) {
-            question.recording().ifPresent(claimed -> proof.checkRecording(question, claimed));
+            question.recording().ifPresent(claimedFailure -> proof.checkRecording(question, claimedFailure));
         }
         return List.copyOf(proof.problems);
     }
@@ -37,29 +37,31 @@ public final class QuestionProof {
         }
     }
 
-    private void checkRecording(Question question, Question.RecordedFailure claimed) {
-        Optional<Answer> answer = answers.named(claimed.answer()).filter(each -> !each.isRight());
+    private void checkRecording(Question question, Question.RecordedFailure claimedFailure) {
+        Optional<Answer> answer = answers.named(claimedFailure.answer()).filter(each -> !each.isRight());
         if (answer.isEmpty()) {
             List<String> names = answers.all().stream()
                     .filter(each -> !each.isRight())
                     .map(Answer::name)
                     .toList();
-            add(question.line(), "there is no wrong answer '%s'; use one of %s".formatted(claimed.answer(), names));
+            add(
+                    question.line(),
+                    "there is no wrong answer '%s'; use one of %s".formatted(claimedFailure.answer(), names));
             return;
         }
         question.code().forEach(code -> checkExcerpt(question, code, answer.get()));
-        Optional<String> failure =
-                answers.failure(claimed).map(report -> Verdicts.claims(report).plainText());
+        Optional<String> failure = answers.failure(claimedFailure)
+                .map(report -> Verdicts.claims(report).plainText());
         if (failure.isEmpty()) {
             add(
                     question.line(),
                     "no recording of %s fails the check '%s'; name a check that fails, or record the answer"
-                            .formatted(claimed.answer(), claimed.check()));
-        } else if (!withoutSpaces(failure.get()).contains(withoutSpaces(claimed.quote()))) {
+                            .formatted(claimedFailure.answer(), claimedFailure.check()));
+        } else if (!withoutSpaces(failure.get()).contains(withoutSpaces(claimedFailure.quote()))) {
             add(
                     question.line(),
                     "the recorded failure does not contain '%s'; see whether the question is still true:\n%s"
-                            .formatted(claimed.quote(), failure.get()));
+                            .formatted(claimedFailure.quote(), failure.get()));
         }
     }
 

@@ -37,11 +37,11 @@ public record RecordedAnswers(List<Answer> all) {
     }
 
     /** A report of only the check that a question is about. Empty if the recording is not installed, or that check does not fail in it. */
-    public Optional<Report> failure(Question.RecordedFailure claimed) {
-        return named(claimed.answer())
+    public Optional<Report> failure(Question.RecordedFailure claimedFailure) {
+        return named(claimedFailure.answer())
                 .flatMap(answer -> history(answer).map(history -> Report.of(answer.lab(), history)))
                 .flatMap(report -> report.judged().stream()
-                        .filter(judged -> judged.check().id().equals(claimed.check()))
+                        .filter(judged -> judged.check().id().equals(claimedFailure.check()))
                         .filter(judged -> judged.verdict() instanceof Verdict.Fail)
                         .findFirst()
                         .map(judged -> new Report(
