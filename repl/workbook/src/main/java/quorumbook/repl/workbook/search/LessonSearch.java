@@ -18,13 +18,13 @@ import quorumbook.repl.page.look.Columns;
 public final class LessonSearch {
     private static final int MAX_ENTRIES = 2;
     private static final int EXCERPT_LENGTH = 125;
-    private static final int EXCERPT_LEAD = 50;
+    private static final int EXCERPT_CHARS_BEFORE_MATCH = 50;
 
-    private static final int EXPLAINS_THE_ERROR = 300;
-    private static final int TEACHES_A_TERM = 120;
-    private static final int HAS_THE_PHRASE = 30;
-    private static final int TERM_IN_TITLE = 20;
-    private static final int ALL_TERMS_IN_A_PASSAGE = 3;
+    private static final int EXPLAINS_ERROR_SCORE = 300;
+    private static final int TEACHES_TERM_SCORE = 120;
+    private static final int PHRASE_SCORE = 30;
+    private static final int TERM_IN_TITLE_SCORE = 20;
+    private static final int COMPLETE_PASSAGE_SCORE = 3;
     private static final int MAX_PASSAGES = 10;
 
     /** @param isUnknownError whether the query looks like an error, and the glossary has no entry for it */
@@ -79,30 +79,32 @@ public final class LessonSearch {
                 .replaceAll("\\s+", " ")
                 .strip();
         List<Term> terms = parser.terms(query);
-        boolean isPasted = ErrorText.isIn(query);
-        List<Glossary.Entry> known = Glossary.search(query);
-        List<Glossary.Entry> entries = (known.isEmpty() && !isPasted ? entriesOfSubjects(terms) : known)
+        boolean isPastedError = ErrorText.isIn(query);
+        List<Glossary.Entry> matchingEntries = Glossary.search(query);
+        List<Glossary.Entry> entries = (matchingEntries.isEmpty() && !isPastedError
+                        ? entriesOfSubjects(terms)
+                        : matchingEntries)
                 .stream().limit(MAX_ENTRIES).toList();
         // For an error message, require all terms in one passage, because many lessons contain each of its words
         // somewhere.
-        boolean needsOnePassage = isPasted || (!known.isEmpty() && terms.size() > 1);
+        boolean needsOnePassage = isPastedError || (!matchingEntries.isEmpty() && terms.size() > 1);
         String phrase = Term.normalized(query).strip();
         List<Match> matches = texts.stream()
                 .filter(text -> !needsOnePassage || text.hasInOnePassage(terms))
                 .map(text ->
                         new Match(text, terms.stream().filter(text::has).count(), score(text, terms, phrase, entries)))
                 .toList();
-        long needed = entries.isEmpty()
+        long requiredTermCount = entries.isEmpty()
                 ? matches.stream().mapToLong(Match::terms).max().orElse(0)
                 : terms.size();
         List<Hit> hits = matches.stream()
-                .filter(match -> match.terms() == needed && 2 * needed > terms.size())
+                .filter(match -> match.terms() == requiredTermCount && 2 * requiredTermCount > terms.size())
                 .sorted(Comparator.comparingInt(Match::score).reversed())
                 .map(match -> hit(match.text(), terms))
                 .toList();
         boolean isUnknownName =
                 hits.isEmpty() && QueryParser.ERROR_NAME.matcher(query).find();
-        return new Results(entries, hits, entries.isEmpty() && (isPasted || isUnknownName));
+        return new Results(entries, hits, entries.isEmpty() && (isPastedError || isUnknownName));
     }
 
     private List<Glossary.Entry> entriesOfSubjects(List<Term> terms) {
@@ -115,25 +117,26 @@ public final class LessonSearch {
 
     private static int score(Text text, List<Term> terms, String phrase, List<Glossary.Entry> entries) {
         String id = text.lesson().id();
-        int score =
-                entries.stream().anyMatch(entry -> entry.lessons().contains(LessonId.of(id))) ? EXPLAINS_THE_ERROR : 0;
+        int score = entries.stream().anyMatch(entry -> entry.lessons().contains(LessonId.of(id)))
+                ? EXPLAINS_ERROR_SCORE
+                : 0;
         for (Term term : terms) {
             score += term.lessons().contains(id)
-                    ? TEACHES_A_TERM / (1 + term.lessons().indexOf(id))
+                    ? TEACHES_TERM_SCORE / (1 + term.lessons().indexOf(id))
                     : 0;
-            score += term.isIn(text.names()) ? TERM_IN_TITLE : 0;
+            score += term.isIn(text.names()) ? TERM_IN_TITLE_SCORE : 0;
             score += (int) text.passages().stream()
                     .filter(term::isIn)
                     .limit(MAX_PASSAGES)
                     .count();
         }
-        score += text.names().contains(phrase) ? HAS_THE_PHRASE : 0;
-        score += text.passages().stream().anyMatch(passage -> passage.contains(phrase)) ? HAS_THE_PHRASE : 0;
+        score += text.names().contains(phrase) ? PHRASE_SCORE : 0;
+        score += text.passages().stream().anyMatch(passage -> passage.contains(phrase)) ? PHRASE_SCORE : 0;
         long complete = text.passages().stream()
                 .filter(passage -> count(terms, passage) == terms.size())
                 .limit(MAX_PASSAGES)
                 .count();
-        return score + ALL_TERMS_IN_A_PASSAGE * (int) complete;
+        return score + COMPLETE_PASSAGE_SCORE * (int) complete;
     }
 
     private static long count(List<Term> terms, String passage) {
@@ -160,10 +163,10 @@ public final class LessonSearch {
                 .orElse(0);
         if (text.codePoints().anyMatch(Character::isIdeographic)) {
             // Chinese text has few spaces, and each of its characters is two columns wide.
-            int start = Math.max(0, match - EXCERPT_LEAD / 2);
+            int start = Math.max(0, match - EXCERPT_CHARS_BEFORE_MATCH / 2);
             return (start > 0 ? "… " : "") + Columns.cut(text.substring(start), EXCERPT_LENGTH, " …");
         }
-        int from = text.lastIndexOf(' ', match - EXCERPT_LEAD) + 1;
+        int from = text.lastIndexOf(' ', match - EXCERPT_CHARS_BEFORE_MATCH) + 1;
         int to = text.indexOf(' ', from + EXCERPT_LENGTH);
         return (from > 0 ? "… " : "") + (to < 0 ? text.substring(from) : text.substring(from, to) + " …");
     }

@@ -29,10 +29,11 @@ final class QueryParser {
     private final String allText;
 
     /** @param allText the normalized text of all lessons */
-    QueryParser(List<SearchIndex.Subject> known, String allText) {
+    QueryParser(List<SearchIndex.Subject> allSubjects, String allText) {
         this.allText = allText;
-        known.forEach(subject -> subject.names().forEach(name -> subjects.putIfAbsent(name.replace(" ", ""), subject)));
-        String names = known.stream()
+        allSubjects.forEach(subject ->
+                subject.names().forEach(name -> subjects.putIfAbsent(name.replace(" ", ""), subject)));
+        String names = allSubjects.stream()
                 .flatMap(subject -> subject.names().stream())
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(name -> name.replace(" ", "[ -]?") + (name.matches(".*[a-z]") ? ending(name) : ""))
@@ -51,17 +52,17 @@ final class QueryParser {
         List<Term> errors = ERROR_NAME
                 .matcher(query)
                 .results()
-                .flatMap(error -> word(error.group().toLowerCase(Locale.ROOT)))
+                .flatMap(error -> termsOfWord(error.group().toLowerCase(Locale.ROOT)))
                 .toList();
         Stream<Term> terms = errors.isEmpty() || ErrorText.isIn(query)
-                ? tokens.matcher(query.toLowerCase(Locale.ROOT)).results().flatMap(this::token)
+                ? tokens.matcher(query.toLowerCase(Locale.ROOT)).results().flatMap(this::termsOfToken)
                 : errors.stream();
         return terms.distinct().limit(MAX_TERMS).toList();
     }
 
-    private Stream<Term> token(MatchResult token) {
+    private Stream<Term> termsOfToken(MatchResult token) {
         if (token.group(1) == null) {
-            return token.group(2) == null ? splitUnspacedText(token.group()) : word(token.group());
+            return token.group(2) == null ? splitUnspacedText(token.group()) : termsOfWord(token.group());
         }
         String name = token.group().replaceAll("[ -]", "");
         return Stream.of(name, name.replaceFirst("s$", ""), name.replaceFirst("es$", ""))
@@ -71,17 +72,17 @@ final class QueryParser {
                 .map(subject -> new Term(subject.names(), subject.lessons()));
     }
 
-    private Stream<Term> word(String word) {
+    private Stream<Term> termsOfWord(String word) {
         String name = Term.normalized(word.endsWith("exception") ? word.replaceFirst(".*[.$]", "") : word)
                 .strip();
         if (name.isEmpty()) {
             return Stream.empty();
         }
         String stem = name.replaceFirst("(?<=[a-z]{4})(?:ing|ed|es|s)$", "");
-        Term whole = new Term(stem, stem.replace(" ", ""));
-        return word.contains("-") && !whole.isIn(allText)
-                ? Stream.of(word.split("-")).flatMap(this::word)
-                : Stream.of(whole);
+        Term wholeWord = new Term(stem, stem.replace(" ", ""));
+        return word.contains("-") && !wholeWord.isIn(allText)
+                ? Stream.of(word.split("-")).flatMap(this::termsOfWord)
+                : Stream.of(wholeWord);
     }
 
     /** Splits text without spaces, such as Chinese, into the longest pieces found in the lessons. One character is too unspecific. */

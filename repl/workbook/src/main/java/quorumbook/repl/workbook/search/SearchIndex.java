@@ -94,16 +94,16 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
 
     private static Document document(Lesson english, List<CommonQuestions.Entry> questions, Translator language) {
         Lesson translated = language.lesson(english);
-        Stream<Passage> answered = questions.stream()
+        Stream<Passage> questionPassages = questions.stream()
                 .filter(question -> question.lessons().contains(english.id()))
                 .flatMap(question -> Stream.of(language.lookUp(question.english()), question.english()))
                 .map(question -> new Passage(1, 0, plain(question.replace("`", ""))));
-        List<Passage> original = translated.equals(english) ? List.of() : passages(english);
+        List<Passage> englishPassages = translated.equals(english) ? List.of() : passages(english);
         return new Document(
                 english.id().toString(),
                 translated.title(),
                 english.id() + " " + translated.title() + " " + english.title(),
-                Stream.of(passages(translated).stream(), answered, original.stream())
+                Stream.of(passages(translated).stream(), questionPassages, englishPassages.stream())
                         .flatMap(each -> each)
                         .distinct()
                         .toList());
@@ -132,8 +132,8 @@ public record SearchIndex(List<Document> lessons, List<Subject> subjects, List<E
         if (block instanceof Block.Predict predict) {
             return predict.question();
         }
-        if (block instanceof Block.Figure drawn) {
-            return String.join("\n\n", drawn.figure().sentences());
+        if (block instanceof Block.Figure figureBlock) {
+            return String.join("\n\n", figureBlock.figure().sentences());
         }
         return block instanceof Block.Prose || block instanceof Block.Details
                 ? block.texts().get(0)
