@@ -46,7 +46,7 @@ final class WebCommand implements CommandHandler<Workbook>, AutoCloseable {
     InputResult around(String text, Supplier<InputResult> run) {
         pageCommands.inputStarted(text.strip());
         try {
-            return page.isPresent() ? page.get().recording(text, run) : run.get();
+            return page.isPresent() ? page.get().runAndRecord(text, run) : run.get();
         } finally {
             pageCommands.inputEnded();
         }

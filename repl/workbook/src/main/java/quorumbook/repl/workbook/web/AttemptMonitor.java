@@ -39,8 +39,8 @@ final class AttemptMonitor {
     private int eventsRead;
     private volatile Set<Long> learnerSessions;
 
-    /** @param past what happened in the attempt until now, in any order */
-    AttemptMonitor(long id, AttemptSession session, Attempt attempt, List<Event> past) {
+    /** @param pastEvents what happened in the attempt until now, in any order */
+    AttemptMonitor(long id, AttemptSession session, Attempt attempt, List<Event> pastEvents) {
         this.id = id;
         this.session = session;
         this.attempt = attempt;
@@ -52,7 +52,7 @@ final class AttemptMonitor {
         History history = attempt.history();
         eventsRead = history.events().size();
         learnerSessions = sessions(history);
-        past.stream().sorted(Comparator.comparing(Event::shownAt)).forEachOrdered(recording::happened);
+        pastEvents.stream().sorted(Comparator.comparing(Event::shownAt)).forEachOrdered(recording::happened);
     }
 
     long id() {
@@ -117,12 +117,12 @@ final class AttemptMonitor {
             return;
         }
         Instant requestedAt = Instant.now();
-        Map<NodeId, Endpoint> serving = observation().stream()
+        Map<NodeId, Endpoint> servingEndpoints = observation().stream()
                 .flatMap(seen -> seen.servers().stream())
                 .filter(server -> server.lastZxid().isPresent())
                 .collect(Collectors.toMap(ServerSight::node, server -> cluster().client(server.node())));
-        if (!serving.isEmpty()) {
-            WatchList.ask(serving, FOUR_LETTER_TIMEOUT)
+        if (!servingEndpoints.isEmpty()) {
+            WatchList.query(servingEndpoints, FOUR_LETTER_TIMEOUT)
                     .ifPresent(watches -> recording.watchesRead(watches, requestedAt));
         }
     }

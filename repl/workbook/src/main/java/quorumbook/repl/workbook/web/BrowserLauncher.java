@@ -20,7 +20,7 @@ import quorumbook.repl.net.http.Templates;
 public final class BrowserLauncher {
     private static final String WSL = "WSL_DISTRO_NAME";
 
-    private final String system;
+    private final String osName;
     private final Map<String, String> environment;
     private Optional<Path> redirect = Optional.empty();
 
@@ -28,8 +28,8 @@ public final class BrowserLauncher {
         this(System.getProperty("os.name"), System.getenv());
     }
 
-    BrowserLauncher(String system, Map<String, String> environment) {
-        this.system = system;
+    BrowserLauncher(String osName, Map<String, String> environment) {
+        this.osName = osName;
         this.environment = environment;
     }
 
@@ -67,7 +67,7 @@ public final class BrowserLauncher {
      */
     private Path folder() {
         Path home = Path.of(environment.getOrDefault("HOME", ""));
-        return system.equals("Linux") && home.isAbsolute() && Files.isWritable(home)
+        return osName.equals("Linux") && home.isAbsolute() && Files.isWritable(home)
                 ? home
                 : Path.of(System.getProperty("java.io.tmpdir"));
     }
@@ -112,10 +112,10 @@ public final class BrowserLauncher {
         if (isRemote && !isSet(WSL)) {
             return List.of();
         }
-        Stream<String> chosen = isRemote
+        Stream<String> configuredBrowsers = isRemote
                 ? Stream.empty()
                 : Stream.of(environment.getOrDefault("BROWSER", "").split(File.pathSeparator));
-        return Stream.concat(chosen, defaults())
+        return Stream.concat(configuredBrowsers, defaults())
                 .map(BrowserLauncher::words)
                 .filter(words -> !words.isEmpty())
                 .toList();
@@ -131,10 +131,10 @@ public final class BrowserLauncher {
     }
 
     private Stream<String> defaults() {
-        if (system.startsWith("Windows")) {
+        if (osName.startsWith("Windows")) {
             return Stream.of("rundll32 url.dll,FileProtocolHandler");
         }
-        if (system.startsWith("Mac")) {
+        if (osName.startsWith("Mac")) {
             return isSet("SSH_CONNECTION") ? Stream.empty() : Stream.of("open");
         }
         if (isSet(WSL)) {

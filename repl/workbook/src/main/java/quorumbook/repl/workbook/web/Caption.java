@@ -14,8 +14,8 @@ public record Caption(Kind kind, String text, int times) {
         this(kind, text, 1);
     }
 
-    Caption plus(int more) {
-        return new Caption(kind, text, times + more);
+    Caption plus(int extraTimes) {
+        return new Caption(kind, text, times + extraTimes);
     }
 
     /** The kind of an event. Each kind has a symbol, so that colour is not the only difference. */

@@ -24,7 +24,7 @@ public record CheckPanel(
         Optional<String> repairAdvice) {
     static CheckPanel of(
             WorkbookMonitor monitor, AttemptSession session, PagePrompt prompt, PromptView inputs, List<Frame> frames) {
-        Optional<FailedCheck> withCase =
+        Optional<FailedCheck> failedCheck =
                 monitor.failure().map(shown -> shown.page().check());
         Optional<ComparedReport> last = session.lastResult();
         boolean wasEdited = monitor.workbook()
@@ -36,7 +36,7 @@ public record CheckPanel(
         boolean isLatestReport = session.latestReport().equals(last.map(ComparedReport::report));
         return new CheckPanel(
                 monitor.passedClaims(),
-                last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), withCase, names)),
+                last.map(result -> CheckView.of(result, frames, monitor.lastCheckEnd(), failedCheck, names)),
                 monitor.isChecking() || wasEdited || !isLatestReport || inputs.hasActionAfter(entry),
                 entry,
                 session.lab().extendedCheck().isPresent()

@@ -40,9 +40,9 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
             boolean hasCase) {
         private Claim with(QuestionNames names) {
             List<Map.Entry<String, Span>> named = details.stream()
-                    .map(row -> Map.entry(row.getKey(), names.in(row.getValue())))
+                    .map(row -> Map.entry(row.getKey(), names.replaceIdsIn(row.getValue())))
                     .toList();
-            return new Claim(outcome, symbol, names.in(text), named, frame, hasCase);
+            return new Claim(outcome, symbol, names.replaceIdsIn(text), named, frame, hasCase);
         }
     }
 
@@ -54,14 +54,14 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
     }
 
     /**
-     * @param ended when the check ended; used as the time of a failure that names no event
-     * @param withCase the check whose failing fault-search case the page shows
+     * @param checkEnd when the check ended; used as the time of a failure that names no event
+     * @param failedCheck the check whose failing fault-search case the page shows
      */
     static CheckView of(
             ComparedReport result,
             List<Frame> frames,
-            Optional<Instant> ended,
-            Optional<FailedCheck> withCase,
+            Optional<Instant> checkEnd,
+            Optional<FailedCheck> failedCheck,
             QuestionNames names) {
         Report report = result.report();
         String summary = switch (report.outcome()) {
@@ -74,7 +74,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
                 .filter(each -> !(each.verdict() instanceof Verdict.Skipped))
                 // Failures first, because the panel is small.
                 .sorted(Comparator.comparing(each -> each.verdict().outcome() != report.outcome()))
-                .map(each -> claim(report, each, frameOf(report, each, frames, ended), withCase)
+                .map(each -> claim(report, each, frameOf(report, each, frames, checkEnd), failedCheck)
                         .with(names))
                 .toList();
         List<Span> progress = result.progress().parts().stream()
@@ -89,12 +89,12 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
     }
 
     private static Claim claim(
-            Report report, Report.Judged judged, OptionalLong frame, Optional<FailedCheck> withCase) {
+            Report report, Report.Judged judged, OptionalLong frame, Optional<FailedCheck> failedCheck) {
         String text = judged.check().claim();
         Verdict verdict = judged.verdict();
         if (verdict instanceof Verdict.Fail fail) {
             Headline headline = Headline.of(report, judged);
-            boolean hasCase = withCase.map(FailedCheck::events).equals(Optional.of(fail.events()));
+            boolean hasCase = failedCheck.map(FailedCheck::events).equals(Optional.of(fail.events()));
             return new Claim("fail", "✗", headline.text(), details(report, fail, headline, hasCase), frame, hasCase);
         }
         if (verdict instanceof Verdict.Unknown unknown) {
@@ -138,7 +138,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
 
     /** The last frame that is not later than the failure's last event. */
     private static OptionalLong frameOf(
-            Report report, Report.Judged judged, List<Frame> frames, Optional<Instant> ended) {
+            Report report, Report.Judged judged, List<Frame> frames, Optional<Instant> checkEnd) {
         List<Event> events = Timelines.eventsToShow(report, judged);
         if (events.isEmpty() && !report.evidence(judged).isEmpty()) {
             return OptionalLong.empty();
@@ -146,7 +146,7 @@ public record CheckView(String outcome, String summary, List<Span> progress, Lis
         Instant moment = events.stream()
                 .map(Event::at)
                 .max(Comparator.naturalOrder())
-                .or(() -> ended)
+                .or(() -> checkEnd)
                 .or(() -> report.history().events().stream().map(Event::at).max(Comparator.naturalOrder()))
                 .orElse(Instant.MIN);
         return frames.stream()

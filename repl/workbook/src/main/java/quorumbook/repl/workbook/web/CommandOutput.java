@@ -17,12 +17,12 @@ final class CommandOutput {
 
     private final List<OutputLine> lines = new ArrayList<>();
     private final EscapeFilter sanitizer = new EscapeFilter(DisplayMode.Colours.OFF);
-    private final StringBuilder unfinished = new StringBuilder();
+    private final StringBuilder unfinishedLine = new StringBuilder();
     private TextStyle style = TextStyle.PLAIN;
-    private boolean isCut;
+    private boolean hasDroppedLines;
 
     void add(OutputLine line) {
-        if (!unfinished.isEmpty()) {
+        if (!unfinishedLine.isEmpty()) {
             print(style, "\n");
         }
         if (line instanceof OutputLine.Options answered && answered.choice().isPresent()) {
@@ -37,10 +37,10 @@ final class CommandOutput {
         this.style = style;
         sanitizer.filter(text).chars().forEach(character -> {
             if (character == '\n') {
-                append(OutputLine.printed(style, unfinished.toString()));
-                unfinished.setLength(0);
-            } else if (unfinished.length() <= MAX_LINE_LENGTH) {
-                unfinished.append(unfinished.length() < MAX_LINE_LENGTH ? (char) character : '…');
+                append(OutputLine.printed(style, unfinishedLine.toString()));
+                unfinishedLine.setLength(0);
+            } else if (unfinishedLine.length() <= MAX_LINE_LENGTH) {
+                unfinishedLine.append(unfinishedLine.length() < MAX_LINE_LENGTH ? (char) character : '…');
             }
         });
     }
@@ -58,21 +58,21 @@ final class CommandOutput {
     int cutTo(int maxLines) {
         while (lines.size() > maxLines) {
             lines.remove(0);
-            isCut = true;
+            hasDroppedLines = true;
         }
         return lines.size();
     }
 
     List<OutputLine> lines(boolean isRunning) {
         List<OutputLine> all = new ArrayList<>(lines);
-        if (isCut && isRunning) {
+        if (hasDroppedLines && isRunning) {
             all.subList(0, Math.max(0, all.size() - LINES_WHILE_FLOODING)).clear();
         }
-        if (isCut) {
+        if (hasDroppedLines) {
             all.add(0, OutputLine.printed(TextStyle.FAINT, "The earlier lines are in the terminal."));
         }
-        if (!unfinished.isEmpty()) {
-            all.add(OutputLine.printed(style, unfinished.toString()));
+        if (!unfinishedLine.isEmpty()) {
+            all.add(OutputLine.printed(style, unfinishedLine.toString()));
         }
         return all;
     }

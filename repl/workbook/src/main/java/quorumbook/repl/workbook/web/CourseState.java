@@ -48,7 +48,7 @@ public record CourseState(
         return new CourseState(
                 conversation
                         .suggestedInput()
-                        .map(line -> inPage(line, workbook.lesson()))
+                        .map(line -> suggestionForPage(line, workbook.lesson()))
                         .orElse(""),
                 new Contents(links, open, marks),
                 exercises.stream().filter(progressSummary::isSolved).count(),
@@ -61,7 +61,7 @@ public record CourseState(
     }
 
     /** Suggests the check instead of {@code /web} or {@code /edit}, because the page already shows the failure and the editor. */
-    private static String inPage(String offered, OpenLesson lesson) {
+    private static String suggestionForPage(String offered, OpenLesson lesson) {
         boolean hasBegun = lesson.session().lastResult().isPresent()
                 || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();
         boolean isShown = offered.equals("/web") || (offered.equals("/edit") && hasBegun);

@@ -16,16 +16,16 @@ record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, Str
      * A change counts as this much newer if the partition's replicas differ. A restarted broker changes many partitions, and a partition
      * that loses records matters most.
      */
-    private static final Duration PRIORITY_OF_DIFFERENCES = Duration.ofSeconds(15);
+    private static final Duration BONUS_FOR_DIFFERING_REPLICAS = Duration.ofSeconds(15);
 
-    DrawnLogs updated(Map<String, LogGrid> now, Instant at) {
+    DrawnLogs updated(Map<String, LogGrid> newGrids, Instant at) {
         Map<String, Instant> changes = new TreeMap<>();
-        now.forEach((name, grid) -> {
+        newGrids.forEach((name, grid) -> {
             LogGrid before = grids.get(name);
             boolean hasChanged = before == null
                     ? grid.offsets().isEmpty() || grid.hasDifferences()
                     : !cells(before).equals(cells(grid));
-            Instant rank = grid.hasDifferences() ? at.plus(PRIORITY_OF_DIFFERENCES) : at;
+            Instant rank = grid.hasDifferences() ? at.plus(BONUS_FOR_DIFFERING_REPLICAS) : at;
             changes.put(name, hasChanged ? rank : changedAt.getOrDefault(name, Instant.EPOCH));
         });
         boolean isBusy = changes.getOrDefault(followed, Instant.EPOCH).isAfter(at.minus(QUIET_PERIOD));
@@ -34,7 +34,7 @@ record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, Str
                 .filter(latest -> !isBusy || latest.getValue().isAfter(at))
                 .map(Map.Entry::getKey)
                 .orElse(followed);
-        return new DrawnLogs(now, changes, next);
+        return new DrawnLogs(newGrids, changes, next);
     }
 
     private static List<Map<Long, LogGrid.Cell>> cells(LogGrid grid) {

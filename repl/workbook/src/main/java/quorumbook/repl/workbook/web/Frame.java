@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
  */
 record Frame(long id, Instant at, List<Caption> captions, ClusterState state) {
     /** Whether a fault, a repair, a vote, a role change or a check happened in this frame, and not only changes of data. */
-    boolean isKey() {
+    boolean hasMajorEvent() {
         return captions.stream().anyMatch(caption -> caption.kind() != Caption.Kind.DATA);
     }
 
     /** Whether this frame has only changes of data, and {@code other} has the same captions. The captions' counts are ignored. */
     boolean repeats(Frame other) {
-        return !isKey() && texts().equals(other.texts());
+        return !hasMajorEvent() && texts().equals(other.texts());
     }
 
     private List<String> texts() {

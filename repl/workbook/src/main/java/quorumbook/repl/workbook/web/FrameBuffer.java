@@ -21,7 +21,7 @@ final class FrameBuffer {
     void add(Instant at, List<Caption> captions, ClusterState state) {
         Frame frame =
                 new Frame(nextId, at, captions.stream().limit(MAX_CAPTIONS).toList(), state);
-        if (!frames.isEmpty() && !frame.isKey()) {
+        if (!frames.isEmpty() && !frame.hasMajorEvent()) {
             Frame last = frames.get(frames.size() - 1);
             boolean isSoon = at.isBefore(last.at().plus(REPEAT_GAP));
             if (captions.isEmpty() && (isSoon || state.hasSameValues(last.state()))) {
@@ -37,20 +37,20 @@ final class FrameBuffer {
         if (frames.size() > CAPACITY) {
             // Evict the oldest frame without a major event, but only from the older half, so that recent frames remain.
             frames.remove(IntStream.range(0, CAPACITY / 2)
-                    .filter(index -> !frames.get(index).isKey())
+                    .filter(index -> !frames.get(index).hasMajorEvent())
                     .findFirst()
                     .orElse(0));
         }
     }
 
     /** Replaces {@code old} if it is the latest caption that begins with its first word (a server's name). Returns whether it did. */
-    boolean replaceLatest(Caption old, Caption better) {
+    boolean replaceLatest(Caption old, Caption replacement) {
         String subject = old.text().substring(0, old.text().indexOf(' ') + 1);
         for (int at = frames.size() - 1; at >= 0; at--) {
             Frame frame = frames.get(at);
             if (frame.captions().stream().anyMatch(each -> each.text().startsWith(subject))) {
                 List<Caption> captions = frame.captions().stream()
-                        .map(each -> each.equals(old) ? better : each)
+                        .map(each -> each.equals(old) ? replacement : each)
                         .toList();
                 frames.set(at, new Frame(frame.id(), frame.at(), captions, frame.state()));
                 return frame.captions().contains(old);

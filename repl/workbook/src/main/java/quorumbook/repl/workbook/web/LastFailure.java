@@ -16,7 +16,7 @@ public final class LastFailure {
     private long id;
 
     /** @param id differs for each check */
-    record Shown(long id, FailurePage page) {}
+    record IdentifiedPage(long id, FailurePage page) {}
 
     void update(AttemptSession session) {
         session.latestReport().ifPresent(latest -> set(latest, build(session)));
@@ -42,11 +42,11 @@ public final class LastFailure {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    synchronized Optional<Shown> of(AttemptSession session) {
+    synchronized Optional<IdentifiedPage> of(AttemptSession session) {
         return session.latestReport()
                 .or(() -> session.lastResult().map(ComparedReport::report))
                 .filter(latest -> latest == report)
                 .flatMap(latest -> page)
-                .map(built -> new Shown(id, built));
+                .map(built -> new IdentifiedPage(id, built));
     }
 }

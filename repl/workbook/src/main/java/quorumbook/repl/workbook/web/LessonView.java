@@ -60,7 +60,7 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         entries.forEach(entry -> bySlot.put(entry.slot(), entry));
         Function<Block, Item> item = block -> new Item(
                 slot(attempt, block),
-                asItRan(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
+                htmlOfLastRun(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
                 block instanceof Block.Run,
                 block instanceof Block.Predict question ? field(lesson, question.id()) : Optional.empty(),
                 Optional.ofNullable(bySlot.get(slot(attempt, block))));
@@ -68,7 +68,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         List<List<Item>> parts = reading.stepsRead().stream()
                 .map(step -> step.blocks().stream()
                         .filter(block -> !(block instanceof Block.CheckHints))
-                        .flatMap(block -> withGuess(block, lesson.content().blocks()))
+                        .flatMap(block ->
+                                withUngradedPrediction(block, lesson.content().blocks()))
                         .map(item)
                         .toList())
                 .toList();
@@ -81,14 +82,14 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
     }
 
     /** The example's HTML as it was last run, because the learner may have edited the example, and the output must match the text. */
-    private static Optional<String> asItRan(Block block, Transcript.@Nullable Entry entry) {
+    private static Optional<String> htmlOfLastRun(Block block, Transcript.@Nullable Entry entry) {
         return block instanceof Block.Run run && entry != null
                 ? Optional.of(Markdown.codeLines(run.language().word(), entry.input()))
                 : Optional.empty();
     }
 
     /** The block, preceded by its ungraded prediction if it is an example. Other ungraded predictions are only for the static site. */
-    private static Stream<Block> withGuess(Block block, List<Block> all) {
+    private static Stream<Block> withUngradedPrediction(Block block, List<Block> all) {
         int before = block instanceof Block.Run ? all.indexOf(block) - 1 : -1;
         return before >= 0 && all.get(before) instanceof Block.UngradedPredict guess
                 ? Stream.of(guess, block)

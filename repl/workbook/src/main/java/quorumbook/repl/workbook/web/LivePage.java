@@ -84,7 +84,7 @@ public final class LivePage implements AutoCloseable {
         try {
             page.monitor.start();
             if (workbook.screen().isAttended()) {
-                page.updates.announceEndOfWorkbook();
+                page.updates.reportWorkbookEndOnClose();
             }
             workbook.mirror().setListener(Optional.of(page.screen));
             return page;
@@ -96,7 +96,7 @@ public final class LivePage implements AutoCloseable {
 
     /** Call this before {@link #close} if the workbook keeps running, so that the page does not ask the learner to restart Quorumbook. */
     public void noteThatWorkbookContinues() {
-        updates.announceEndOfPage();
+        updates.reportPageEndOnClose();
     }
 
     public URI address() {
@@ -109,7 +109,7 @@ public final class LivePage implements AutoCloseable {
     }
 
     /** Runs what was entered at the prompt, and adds it to the transcript. */
-    public InputResult recording(String input, Supplier<InputResult> run) {
+    public InputResult runAndRecord(String input, Supplier<InputResult> run) {
         try {
             return prompt.record(input.strip(), run);
         } finally {

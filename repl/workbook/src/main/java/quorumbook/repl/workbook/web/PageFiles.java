@@ -12,16 +12,16 @@ import quorumbook.repl.workbook.program.PlainFile;
 
 /** The files that commands have made available to the live page. A request names a file by its key, never by a path. Thread-safe. */
 final class PageFiles {
-    private final Map<String, EditedFile> editable = new HashMap<>();
+    private final Map<String, EditedFile> editableFiles = new HashMap<>();
     private final Map<String, Path> downloads = new HashMap<>();
-    private Optional<Opened> opened = Optional.empty();
+    private Optional<OpenedFile> lastOpened = Optional.empty();
     private int requests;
 
     /**
      * @param request counts the uses of {@code /edit}, so that the page notices every use
      * @param key the file's key, which for a program is the exercise's id
      */
-    record Opened(int request, AttemptSession session, String key, int line) {}
+    record OpenedFile(int request, AttemptSession session, String key, int line) {}
 
     synchronized void open(Workbook workbook, Path file, int line) {
         boolean isProgram = workbook.openProgram()
@@ -29,22 +29,22 @@ final class PageFiles {
                 .isPresent();
         String key = isProgram ? workbook.lesson().id().toString() : keyOf(file);
         if (!isProgram) {
-            editable.putIfAbsent(key, new PlainFile(file));
+            editableFiles.putIfAbsent(key, new PlainFile(file));
         }
-        opened = Optional.of(new Opened(++requests, workbook.session(), key, line));
+        lastOpened = Optional.of(new OpenedFile(++requests, workbook.session(), key, line));
     }
 
     /** The file that {@code /edit} opened last, if that happened in this attempt session. */
-    synchronized Optional<Opened> opened(AttemptSession session) {
-        return opened.filter(last -> last.session().equals(session));
+    synchronized Optional<OpenedFile> opened(AttemptSession session) {
+        return lastOpened.filter(last -> last.session().equals(session));
     }
 
     synchronized Optional<EditedFile> editable(String key) {
-        return Optional.ofNullable(editable.get(key));
+        return Optional.ofNullable(editableFiles.get(key));
     }
 
     /** Returns the address from which the page can download the file. */
-    synchronized String offer(Path file) {
+    synchronized String registerDownload(Path file) {
         downloads.put(keyOf(file), file);
         return "download?file=" + keyOf(file);
     }

@@ -29,13 +29,13 @@ final class PagePrompt {
 
     private final AtomicLong turn = new AtomicLong();
     private volatile CourseState course;
-    private volatile Optional<Clicked> clicked = Optional.empty();
+    private volatile Optional<ClickedInput> clickedInput = Optional.empty();
     private volatile boolean wasStopped;
-    private volatile Checked checked;
+    private volatile LastCheck lastCheck;
 
-    private record Checked(long entry, Optional<Report> report) {}
+    private record LastCheck(long entry, Optional<Report> report) {}
 
-    private record Clicked(String text, Optional<Block> block) {}
+    private record ClickedInput(String text, Optional<Block> block) {}
 
     /** Call it on the prompt's thread. */
     PagePrompt(Workbook workbook, Conversation conversation, Transcript transcript, LessonLinks links) {
@@ -43,7 +43,7 @@ final class PagePrompt {
         this.conversation = conversation;
         this.transcript = transcript;
         this.links = links;
-        this.checked = new Checked(0, workbook.session().latestReport());
+        this.lastCheck = new LastCheck(0, workbook.session().latestReport());
         transcript.closeLastEntry();
         this.course = CourseState.of(workbook, conversation, links);
     }
@@ -52,8 +52,8 @@ final class PagePrompt {
      * Records which block of the lesson the next input comes from. The text alone is not enough, because an example may have been changed
      * or may occur twice. A typed line has no block, and its output stays at the prompt.
      */
-    void expect(String text, String slot) {
-        clicked = Optional.of(new Clicked(text.strip(), LessonView.block(workbook, slot)));
+    void noteClickedBlock(String text, String slot) {
+        clickedInput = Optional.of(new ClickedInput(text.strip(), LessonView.block(workbook, slot)));
     }
 
     InputResult record(String text, Supplier<InputResult> run) {
@@ -76,10 +76,11 @@ final class PagePrompt {
     }
 
     private InputResult runAsEntry(String text, Supplier<InputResult> run) {
-        Optional<Block> block = clicked.filter(click -> click.text().equals(text))
-                .map(Clicked::block)
+        Optional<Block> block = clickedInput
+                .filter(click -> click.text().equals(text))
+                .map(ClickedInput::block)
                 .orElseGet(() -> LessonView.blockFor(workbook, text));
-        clicked = Optional.empty();
+        clickedInput = Optional.empty();
         wasStopped = false;
         OpenLesson lesson = workbook.lesson();
         Optional<Report> reportBefore = lesson.session().latestReport();
@@ -97,7 +98,7 @@ final class PagePrompt {
 
         Optional<Report> report = lesson.session().latestReport();
         if (report.isPresent() && !report.equals(reportBefore)) {
-            checked = new Checked(entry, report);
+            lastCheck = new LastCheck(entry, report);
             transcript.closeLastEntry();
         }
         boolean wasRestarted =
@@ -127,14 +128,14 @@ final class PagePrompt {
     }
 
     /** Applies the function to the conversation. Empty if an input is running. */
-    <T> Optional<T> ifIdle(Function<Conversation, T> question) throws InterruptedException {
+    <T> Optional<T> ifIdle(Function<Conversation, T> action) throws InterruptedException {
         while (!lock.tryLock(RemoteCommands.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             if (transcript.activity().isPresent()) {
                 return Optional.empty();
             }
         }
         try {
-            return Optional.of(question.apply(conversation));
+            return Optional.of(action.apply(conversation));
         } finally {
             lock.unlock();
         }
@@ -157,7 +158,7 @@ final class PagePrompt {
 
     /** The id of the transcript entry that produced the report; -1 until that entry has ended. */
     long entryOf(Report report) {
-        Checked last = checked;
+        LastCheck last = lastCheck;
         return last.report().equals(Optional.of(report)) ? last.entry() : -1;
     }
 

@@ -85,11 +85,11 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
             QuestionNames names = questionNames();
             List<Piece> pieces = line.spans().stream()
                     .filter(span -> !isCheckId(span))
-                    .map(names::in)
+                    .map(names::replaceIdsIn)
                     .flatMap(span -> Piece.of(span).stream())
                     .toList();
             return Stream.of(new OutputLine.Text(
-                    pieces, line.indent(), line.indent() > 2, line.file().map(files::offer)));
+                    pieces, line.indent(), line.indent() > 2, line.file().map(files::registerDownload)));
         }
         if (part instanceof Part.Markdown markdown) {
             String text = PageWording.of(
@@ -119,7 +119,7 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
                     .map(row -> row.stream().map(Piece::of).toList())
                     .toList()));
         }
-        return new PageWriter(Piece.LOOK)
+        return new PageWriter(Piece.DISPLAY_MODE)
                 .rows(new Page(List.of(part)), DisplayMode.UNKNOWN_COLUMNS).stream()
                         .map(row -> row.runs().stream()
                                 .map(styled -> new Piece(styled.style(), styled.text(), false))

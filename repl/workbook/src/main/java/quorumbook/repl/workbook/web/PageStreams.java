@@ -18,7 +18,7 @@ final class PageStreams implements AutoCloseable {
 
     private final PageUpdates updates = new PageUpdates(UPDATE_GAP);
     private final String identity = Secrets.create();
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger openStreamCount = new AtomicInteger();
     private volatile boolean endsWithWorkbook;
 
     /** A random secret, by which the page distinguishes this server from a later server on the same port. */
@@ -30,24 +30,24 @@ final class PageStreams implements AutoCloseable {
         updates.signal();
     }
 
-    void announceEndOfWorkbook() {
+    void reportWorkbookEndOnClose() {
         endsWithWorkbook = true;
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "page-end"));
     }
 
-    void announceEndOfPage() {
+    void reportPageEndOnClose() {
         endsWithWorkbook = false;
     }
 
     void stream(SseClient client, Supplier<String> content) {
-        open.incrementAndGet();
+        openStreamCount.incrementAndGet();
         try {
             updates.stream(client, content);
             if (!client.terminated()) {
                 client.sendEvent(endsWithWorkbook ? "workbook-ended" : "page-ended", identity);
             }
         } finally {
-            open.decrementAndGet();
+            openStreamCount.decrementAndGet();
         }
     }
 
@@ -55,7 +55,7 @@ final class PageStreams implements AutoCloseable {
     public void close() {
         updates.close();
         try {
-            boolean unused = Eventually.holds(LAST_EVENT_TIMEOUT, () -> open.get() == 0);
+            boolean unused = Eventually.holds(LAST_EVENT_TIMEOUT, () -> openStreamCount.get() == 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

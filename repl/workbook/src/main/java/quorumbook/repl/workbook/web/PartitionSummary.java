@@ -20,20 +20,20 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
 
     /** A warning if a broker that is not running is still in an ISR. Until the controller notices, the metadata looks healthy. */
     private Optional<Cell> outdatedIsr() {
-        List<String> listed = brokers.stream()
+        List<String> stoppedBrokersInIsr = brokers.stream()
                 .filter(Broker::isUnavailable)
                 .filter(broker ->
                         partitions.shown().stream().anyMatch(each -> each.isr().contains(broker.id())))
                 .map(Broker::name)
                 .toList();
-        if (listed.isEmpty()) {
+        if (stoppedBrokersInIsr.isEmpty()) {
             return Optional.empty();
         }
         String sentence = Texts.of(
-                listed.size() == 1
+                stoppedBrokersInIsr.size() == 1
                         ? "{0} is not running, but is still listed as in sync."
                         : "{0} are not running, but are still listed as in sync.",
-                Texts.join(", ", listed));
+                Texts.join(", ", stoppedBrokersInIsr));
         return Optional.of(new Cell(sentence, "waiting"));
     }
 
@@ -66,21 +66,21 @@ record PartitionSummary(Partitions partitions, Map<String, Integer> minInSync, L
                 .filter(each -> IsrMargin.of(each, minInSync).level() == worst.level())
                 .toList();
         Optional<String> sentence = switch (worst.level()) {
-            case NO_LEADER -> Optional.of(Texts.of("No broker leads {0}.", named(affected)));
-            case BELOW -> Optional.of(Texts.of("{0} cannot accept writes with acks=all.", named(affected)));
-            case AT_MINIMUM -> Optional.of(Texts.of("{0} cannot spare a broker.", named(affected)));
+            case NO_LEADER -> Optional.of(Texts.of("No broker leads {0}.", describe(affected)));
+            case BELOW -> Optional.of(Texts.of("{0} cannot accept writes with acks=all.", describe(affected)));
+            case AT_MINIMUM -> Optional.of(Texts.of("{0} cannot spare a broker.", describe(affected)));
             case UNREPLICATED, UNKNOWN, ABOVE -> Optional.empty();
         };
         return sentence.map(text -> new Cell(text, worst.style()));
     }
 
-    private static String named(List<Partitions.Partition> some) {
-        Partitions.Partition first = some.get(0);
-        if (some.size() == 1) {
+    private static String describe(List<Partitions.Partition> affectedPartitions) {
+        Partitions.Partition first = affectedPartitions.get(0);
+        if (affectedPartitions.size() == 1) {
             return first.name();
         }
-        return some.stream().allMatch(each -> each.topic().equals(first.topic()))
-                ? Texts.of("{0} partitions of {1}", some.size(), first.topic())
-                : Texts.of("{0} partitions", some.size());
+        return affectedPartitions.stream().allMatch(each -> each.topic().equals(first.topic()))
+                ? Texts.of("{0} partitions of {1}", affectedPartitions.size(), first.topic())
+                : Texts.of("{0} partitions", affectedPartitions.size());
     }
 }

@@ -34,10 +34,11 @@ public record PartitionTable(List<Cell> summary, List<Broker> brokers, List<Row>
     static PartitionTable of(ClusterState state) {
         Partitions partitions = state.partitions().map(Seen::value).orElse(Partitions.NONE);
         List<Broker> brokers = state.servers().value().stream()
-                .map(ServerState::sight)
-                .filter(sight -> sight.node().kind() == NodeId.Kind.KAFKA)
-                .map(sight -> new Broker(
-                        sight.node().number(), sight.role() == Role.DOWN || sight.condition() == Condition.PAUSED))
+                .map(ServerState::observation)
+                .filter(observation -> observation.node().kind() == NodeId.Kind.KAFKA)
+                .map(observation -> new Broker(
+                        observation.node().number(),
+                        observation.role() == Role.DOWN || observation.condition() == Condition.PAUSED))
                 .toList();
         return new PartitionTable(
                 new PartitionSummary(partitions, state.minInSync(), brokers).sentences(),

@@ -17,9 +17,9 @@ record Partitions(List<Partition> shown, int hidden) {
 
     /**
      * @param name as in {@code orders-0}
-     * @param longest the greatest log end offset so far; it scales the drawing, and if it shrank, lost records would look like catching up
+     * @param maxLogEnd the greatest log end offset so far; it scales the drawing, and if it shrank, lost records would look like catching up
      */
-    record Partition(String name, OptionalInt leader, List<Replica> replicas, long longest) {
+    record Partition(String name, OptionalInt leader, List<Replica> replicas, long maxLogEnd) {
         String topic() {
             return name.substring(0, name.lastIndexOf('-'));
         }
@@ -50,20 +50,21 @@ record Partitions(List<Partition> shown, int hidden) {
     record Replica(int broker, boolean inSync, OptionalLong logEnd, OptionalLong highWatermark, boolean answered) {}
 
     /** The partitions after a new observation. A replica that did not answer keeps its last offsets. */
-    Partitions updated(List<PartitionSight> sights) {
+    Partitions updated(List<PartitionSight> observations) {
         return new Partitions(
-                sights.stream().limit(MAX_SHOWN).map(this::partition).toList(), Math.max(0, sights.size() - MAX_SHOWN));
+                observations.stream().limit(MAX_SHOWN).map(this::partition).toList(),
+                Math.max(0, observations.size() - MAX_SHOWN));
     }
 
-    private Partition partition(PartitionSight sight) {
-        String name = sight.name();
+    private Partition partition(PartitionSight observation) {
+        String name = observation.name();
         List<Replica> before = named(name).map(Partition::replicas).orElse(List.of());
         List<Replica> replicas =
-                sight.replicas().stream().map(now -> replica(now, before)).toList();
-        long longest = replicas.stream()
+                observation.replicas().stream().map(now -> replica(now, before)).toList();
+        long maxLogEnd = replicas.stream()
                 .mapToLong(replica -> replica.logEnd().orElse(0))
-                .reduce(named(name).map(Partition::longest).orElse(0L), Math::max);
-        return new Partition(name, sight.leader(), replicas, longest);
+                .reduce(named(name).map(Partition::maxLogEnd).orElse(0L), Math::max);
+        return new Partition(name, observation.leader(), replicas, maxLogEnd);
     }
 
     private static Replica replica(ReplicaSight now, List<Replica> before) {

@@ -16,7 +16,7 @@ import quorumbook.repl.workbook.html.Markdown;
 
 /** Translated text in one colour. {@code isSuggestion} marks a command that a click copies into the live page's input field. */
 public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
-    static final DisplayMode LOOK =
+    static final DisplayMode DISPLAY_MODE =
             new DisplayMode(DisplayMode.Colours.ON, DisplayMode.Symbols.GLYPHS, DisplayMode.Redrawing.IN_PLACE);
     private static final Pattern HYPHENATED = Pattern.compile("(?<!\\p{Graph})[\\p{Graph}&&[^-]]*+-\\p{Graph}++");
 
@@ -28,7 +28,7 @@ public record Piece(TextStyle textStyle, String text, boolean isSuggestion) {
 
     /** Splits the span into plain pieces and the commands that it suggests. */
     public static List<Piece> of(Span span) {
-        StyledText styled = Row.of(List.of(span), LOOK).runs().get(0);
+        StyledText styled = Row.of(List.of(span), DISPLAY_MODE).runs().get(0);
         String commands = SuggestedCommands.in(span).stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(Pattern::quote)

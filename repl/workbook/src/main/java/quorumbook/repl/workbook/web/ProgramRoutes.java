@@ -32,7 +32,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
     record Problem(int from, int to, String message, String advice, String severity) {}
 
     @FunctionalInterface
-    private interface CompilerQuestion {
+    private interface CompilerQuery {
         /** Returns what is sent as JSON. */
         Object answer(LearnerProgram program, String text, Context request) throws Refusal;
     }
@@ -54,7 +54,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
                         program.compiler().explain(text, Requests.cursor(request, text), program.helpers())));
     }
 
-    private Handler handler(CompilerQuestion question) {
+    private Handler handler(CompilerQuery question) {
         return request -> Requests.sendJson(request, question.answer(program(request), text(request), request));
     }
 

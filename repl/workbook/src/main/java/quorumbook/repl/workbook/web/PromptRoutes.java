@@ -28,12 +28,12 @@ final class PromptRoutes {
     private final PageScreen screen;
     private final RemoteCommands commands;
     private final PagePrompt prompt;
-    private Optional<Accepted> last = Optional.empty();
+    private Optional<AcceptedInput> lastAccepted = Optional.empty();
 
     /** The reply to an input. {@code rest} stays in the input field: an unfinished text, or the lines that a program did not read. */
-    record Taken(boolean unfinished, String rest) {}
+    record InputReply(boolean unfinished, String rest) {}
 
-    private record Accepted(String turn, String text, Taken taken) {}
+    private record AcceptedInput(String turn, String text, InputReply reply) {}
 
     PromptRoutes(WorkbookMonitor monitor, PageScreen screen, PagePrompt prompt) {
         this.monitor = monitor;
@@ -61,18 +61,18 @@ final class PromptRoutes {
     }
 
     /** Runs an input only once. The same text with the same {@code turn} (input counter) is a double click or a repeated request. */
-    private synchronized Taken input(Context request, String text) throws Refusal, InterruptedException {
+    private synchronized InputReply input(Context request, String text) throws Refusal, InterruptedException {
         String turn = Requests.parameter(request, "turn");
-        if (last.isEmpty()
-                || !last.get().turn().equals(turn)
-                || !last.get().text().equals(text)) {
-            Taken taken = Requests.parameter(request, "kind").equals("answer") ? answer(text) : run(request, text);
-            last = Optional.of(new Accepted(turn, text, taken));
+        if (lastAccepted.isEmpty()
+                || !lastAccepted.get().turn().equals(turn)
+                || !lastAccepted.get().text().equals(text)) {
+            InputReply reply = Requests.parameter(request, "kind").equals("answer") ? answer(text) : run(request, text);
+            lastAccepted = Optional.of(new AcceptedInput(turn, text, reply));
         }
-        return last.get().taken();
+        return lastAccepted.get().reply();
     }
 
-    private Taken run(Context request, String text) throws Refusal, InterruptedException {
+    private InputReply run(Context request, String text) throws Refusal, InterruptedException {
         // A typed line may wait for the previous input to end, because people type ahead. A click is refused if the
         // prompt is busy.
         boolean isTyped = Requests.parameter(request, "kind").equals("typed");
@@ -94,22 +94,22 @@ final class PromptRoutes {
             throw new Refusal(HttpStatus.CONFLICT, "Nothing was run: the page showed another part of the course.");
         }
         if (prompt.ifIdle(conversation -> conversation.isUnfinished(text)).orElseThrow(() -> notRun(text))) {
-            return new Taken(true, text);
+            return new InputReply(true, text);
         }
-        prompt.expect(text, Requests.parameter(request, "slot"));
+        prompt.noteClickedBlock(text, Requests.parameter(request, "slot"));
         send(text);
-        return new Taken(false, "");
+        return new InputReply(false, "");
     }
 
     /** Passes the text line by line to the running command, as it asks for input. An unread line never runs as a command. */
-    private Taken answer(String text) throws Refusal, InterruptedException {
+    private InputReply answer(String text) throws Refusal, InterruptedException {
         List<String> lines = text.isEmpty() ? List.of("") : text.lines().toList();
         int read = commands.answer(lines, HANDOVER_TIMEOUT);
         if (read == 0) {
             throw new Refusal(HttpStatus.CONFLICT, "That question is no longer open.");
         }
         prompt.nextTurn();
-        return new Taken(false, String.join("\n", lines.subList(read, lines.size())));
+        return new InputReply(false, String.join("\n", lines.subList(read, lines.size())));
     }
 
     /** Completes the input. If there is no completion, or the cursor follows "(", shows help for the code at the cursor instead. */

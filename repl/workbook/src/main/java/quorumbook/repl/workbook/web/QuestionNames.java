@@ -39,12 +39,12 @@ record QuestionNames(Map<String, String> labelsById) {
                         block instanceof Block.Prose prose && prose.markdown().contains("`" + id + "`"));
     }
 
-    Span in(Span span) {
-        return new Span(span.tone(), in(span.text()));
+    Span replaceIdsIn(Span span) {
+        return new Span(span.tone(), replaceIdsIn(span.text()));
     }
 
     /** Returns the message itself if it names no question, and otherwise its translation with the labels. */
-    String in(String message) {
+    String replaceIdsIn(String message) {
         String translated = Translator.current().text(message);
         String labelled = ID.matcher(translated)
                 .replaceAll(id -> Matcher.quoteReplacement(labelsById.getOrDefault(id.group(), id.group())));

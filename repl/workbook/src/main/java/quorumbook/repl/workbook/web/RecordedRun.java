@@ -43,7 +43,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
             recording.happened(event);
         }
         noteNewValues(recording);
-        List<Frame> frames = steps(recording);
+        List<Frame> frames = framesWithEvents(recording);
         boolean hasPartitions = recording.current().partitions().isPresent();
         return new RecordedRun(
                 frames.stream()
@@ -63,7 +63,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
     }
 
     /** The first frame, and every frame in which something happened. */
-    private static List<Frame> steps(Recording recording) {
+    private static List<Frame> framesWithEvents(Recording recording) {
         List<Frame> frames = recording.frames();
         return frames.stream()
                 .filter(frame ->
@@ -73,7 +73,7 @@ public record RecordedRun(List<StageView> stages, List<Input> inputs) {
 
     /** Adds a frame if values have changed. Otherwise the effect of one input would appear together with the next input. */
     private static void noteNewValues(Recording recording) {
-        List<Frame> steps = steps(recording);
+        List<Frame> steps = framesWithEvents(recording);
         ClusterState now = recording.current();
         if (!steps.isEmpty() && !now.hasSameValues(steps.get(steps.size() - 1).state())) {
             Instant seen = now.partitions().map(Seen::at).orElse(now.servers().at());

@@ -35,10 +35,10 @@ final class Recording {
     /** When each server's condition last changed. An observation that began earlier is ignored, because it would undo the change. */
     private final Map<NodeId, Instant> changedAt = new HashMap<>();
     /** The partitions that a running check has observed, while the page's own requests are suspended. */
-    private final SortedMap<String, PartitionSight> seenByCheck = new TreeMap<>();
+    private final SortedMap<String, PartitionSight> partitionsObservedByCheck = new TreeMap<>();
 
     private Optional<Set<String>> topics = Optional.empty();
-    private Instant serversSeen = Instant.EPOCH;
+    private Instant serversObservedAt = Instant.EPOCH;
     private Optional<Seen<ZnodeTree>> tree = Optional.empty();
     private Optional<Seen<WatchList>> watches = Optional.empty();
     private Optional<Seen<Partitions>> partitions = Optional.empty();
@@ -55,14 +55,14 @@ final class Recording {
 
     synchronized ClusterState current() {
         return new ClusterState(
-                new Seen<>(List.copyOf(servers.values()), serversSeen),
+                new Seen<>(List.copyOf(servers.values()), serversObservedAt),
                 Set.copyOf(cuts),
                 tree,
                 watches,
                 partitions,
                 // Hide the log records during a check: no files are read then, so the check's offsets are newer than
                 // those records.
-                seenByCheck.isEmpty() ? logs : DrawnLogs.NONE,
+                partitionsObservedByCheck.isEmpty() ? logs : DrawnLogs.NONE,
                 groups,
                 workers,
                 minInSync,
@@ -80,17 +80,17 @@ final class Recording {
             if (before != null && observation.at().isBefore(changedAt.getOrDefault(now.node(), Instant.MIN))) {
                 continue;
             }
-            if (before != null && before.sight().role() != Role.DOWN && now.condition() == Condition.STOPPED) {
-                captions.add(0, down(now.node()));
+            if (before != null && before.observation().role() != Role.DOWN && now.condition() == Condition.STOPPED) {
+                captions.add(0, downCaption(now.node()));
             }
             servers.put(now.node(), before == null ? ServerState.of(now) : before.observed(now, observation.at()));
             if (before != null && deservesCaption(before, now)) {
                 observation
-                        .changesSince(new Observation(serversSeen, List.of(before.sight())))
+                        .changesSince(new Observation(serversObservedAt, List.of(before.observation())))
                         .forEach(change -> captions.add(new Caption(Caption.Kind.ROLE, change)));
             }
         }
-        serversSeen = observation.at();
+        serversObservedAt = observation.at();
         addFrame(observation.at(), captions);
     }
 
@@ -101,7 +101,7 @@ final class Recording {
                         .count()
                 > 1;
         return switch (now.role()) {
-            case SILENT -> before.sight().role() != Role.DOWN;
+            case SILENT -> before.observation().role() != Role.DOWN;
             case LOOKING -> hasPeers && before.vote().isEmpty();
             default -> true;
         };
@@ -111,16 +111,16 @@ final class Recording {
     synchronized void stopped(NodeId node, Instant at) {
         ServerState before = servers.get(node);
         if (before != null
-                && before.sight().role() != Role.DOWN
+                && before.observation().role() != Role.DOWN
                 && at.isAfter(changedAt.getOrDefault(node, Instant.MIN))) {
             servers.put(
                     node, before.observed(new ServerSight(node, Condition.STOPPED, Role.DOWN, Optional.empty()), at));
             changedAt.put(node, at);
-            addFrame(at, List.of(down(node)));
+            addFrame(at, List.of(downCaption(node)));
         }
     }
 
-    private static Caption down(NodeId node) {
+    private static Caption downCaption(NodeId node) {
         return new Caption(Caption.Kind.FAULT, Texts.of("{0} is down", node));
     }
 
@@ -140,7 +140,7 @@ final class Recording {
             frames.removeAfter(vote.at(), Texts.of("{0} {1}", vote.server(), "looks for a leader"));
             note(vote.at(), Caption.Kind.VOTE, text);
         } else if (event instanceof Event.Done done) {
-            done(done.proof());
+            recordAction(done.proof());
         } else if (event instanceof Event.Inflicted fault) {
             fault.proofs().forEach(this::apply);
             note(fault.at(), Caption.Kind.FAULT, Texts.of("Fault: {0}", fault.fault()));
@@ -158,26 +158,26 @@ final class Recording {
             frames.stateAt(report.at())
                     .ifPresent(then -> frames.add(report.at(), List.of(new Caption(Caption.Kind.DATA, text)), then));
         } else if (event instanceof Event.PartitionSeen seen) {
-            seenByCheck.put(seen.topic() + "-" + seen.partition(), sight(seen));
-            updatePartitions(List.copyOf(seenByCheck.values()), seen.at(), List.of());
+            partitionsObservedByCheck.put(seen.topic() + "-" + seen.partition(), toObservation(seen));
+            updatePartitions(List.copyOf(partitionsObservedByCheck.values()), seen.at(), List.of());
         }
     }
 
-    private static PartitionSight sight(Event.PartitionSeen seen) {
+    private static PartitionSight toObservation(Event.PartitionSeen seen) {
         List<ReplicaSight> replicas = seen.replicas().stream()
                 .map(each -> new ReplicaSight(each.broker(), each.inSync(), each.logEnd(), each.highWatermark()))
                 .toList();
         return new PartitionSight(seen.topic(), seen.partition(), seen.leader(), replicas);
     }
 
-    private void done(Proof proof) {
+    private void recordAction(Proof proof) {
         apply(proof);
         Verb verb = Verb.of(proof);
         Caption caption = new Caption(
                 verb.bringsUp() ? Caption.Kind.REPAIR : Caption.Kind.FAULT,
                 Texts.of("{0} {1}", proof.node(), Texts.of(proof.verb())));
         boolean ends = verb == Verb.KILLED || verb == Verb.STOPPED;
-        if (!ends || !frames.replaceLatest(down(proof.node()), caption)) {
+        if (!ends || !frames.replaceLatest(downCaption(proof.node()), caption)) {
             addFrame(proof.at(), List.of(caption));
         }
     }
@@ -216,9 +216,9 @@ final class Recording {
         }
     }
 
-    synchronized void partitionsRead(List<PartitionSight> sights, Instant at) {
-        seenByCheck.clear();
-        Set<String> now = sights.stream().map(PartitionSight::topic).collect(Collectors.toSet());
+    synchronized void partitionsRead(List<PartitionSight> observations, Instant at) {
+        partitionsObservedByCheck.clear();
+        Set<String> now = observations.stream().map(PartitionSight::topic).collect(Collectors.toSet());
         List<Caption> created = now.stream()
                 .filter(topic -> topics.isPresent() && !topics.get().contains(topic))
                 .sorted()
@@ -230,12 +230,12 @@ final class Recording {
             partitions = Optional.empty();
         }
         topics = Optional.of(now);
-        updatePartitions(sights, at, created);
+        updatePartitions(observations, at, created);
     }
 
-    private void updatePartitions(List<PartitionSight> sights, Instant at, List<Caption> created) {
+    private void updatePartitions(List<PartitionSight> observations, Instant at, List<Caption> created) {
         Partitions before = partitions.map(Seen::value).orElse(Partitions.NONE);
-        Partitions now = before.updated(sights);
+        Partitions now = before.updated(observations);
         partitions = Optional.of(new Seen<>(now, at));
         addFrame(
                 at,

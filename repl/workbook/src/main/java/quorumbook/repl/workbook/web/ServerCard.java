@@ -35,15 +35,15 @@ public record ServerCard(
     public record Choice(ServerAction action, boolean applies) {}
 
     static ServerCard of(ServerState server, ClusterState state, Set<Capability> capabilities) {
-        ServerSight sight = server.sight();
-        NodeId node = sight.node();
+        ServerSight observation = server.observation();
+        NodeId node = observation.node();
         List<String> notes = new ArrayList<>();
         server.vote()
                 .ifPresent(vote -> notes.add(
                         vote.leader() == node.number()
                                 ? "votes for itself"
                                 : Texts.of("votes for zk{0}", vote.leader())));
-        if (sight.condition() == Condition.ISOLATED) {
+        if (observation.condition() == Condition.ISOLATED) {
             notes.add(Texts.of("isolated"));
         }
         state.cuts().stream()
@@ -55,19 +55,19 @@ public record ServerCard(
         List<Choice> choices = Stream.of(ServerAction.values())
                 .filter(action -> action.isSupported(node, capabilities))
                 .map(action -> new Choice(
-                        action, action.appliesIn(sight.condition()) || (action == ServerAction.REJOIN && hasCut)))
+                        action, action.appliesIn(observation.condition()) || (action == ServerAction.REJOIN && hasCut)))
                 .toList();
         return new ServerCard(
                 node.toString(),
-                style(sight) + (sight.condition() == Condition.ISOLATED ? " cut-off" : ""),
-                role(sight),
+                style(observation) + (observation.condition() == Condition.ISOLATED ? " cut-off" : ""),
+                role(observation),
                 facts(server, state),
                 Texts.join(", ", notes),
                 choices);
     }
 
     private static List<Map.Entry<String, String>> facts(ServerState server, ClusterState state) {
-        NodeId node = server.sight().node();
+        NodeId node = server.observation().node();
         if (node.kind() != NodeId.Kind.ZK) {
             return brokerFacts(node, state);
         }
@@ -83,13 +83,13 @@ public record ServerCard(
 
     private static List<Map.Entry<String, String>> zooKeeperFacts(ServerState server) {
         boolean isCurrent =
-                server.sight().lastZxid().isPresent() || server.vote().isPresent();
+                server.observation().lastZxid().isPresent() || server.vote().isPresent();
         return List.of(
                 Map.entry(
                         "epoch",
-                        server.sight()
+                        server.observation()
                                 .lastZxid()
-                                .filter(zxid -> server.sight().role() == Role.LEADER)
+                                .filter(zxid -> server.observation().role() == Role.LEADER)
                                 .map(zxid -> Integer.toString(zxid.epoch()))
                                 .or(server::epoch)
                                 .orElse("–")),
@@ -109,27 +109,27 @@ public record ServerCard(
         return List.of(Map.entry(Texts.of("leads"), DisplayText.count(led, "{0} partition", "{0} partitions")));
     }
 
-    private static String role(ServerSight sight) {
-        return switch (sight.condition()) {
+    private static String role(ServerSight observation) {
+        return switch (observation.condition()) {
             case PAUSED -> "‖ paused";
             case STOPPED -> "✕ down";
             case DIED -> "✕ died";
             case RUNNING, ISOLATED ->
-                switch (sight.role()) {
+                switch (observation.role()) {
                     case LEADER -> "★ leader";
                     case ACTIVE_CONTROLLER -> "active controller";
                     case CONTROLLER -> "standby controller";
                     case SILENT -> "no answer";
-                    default -> Texts.of(sight.role().name().toLowerCase(Locale.ROOT));
+                    default -> Texts.of(observation.role().name().toLowerCase(Locale.ROOT));
                 };
         };
     }
 
-    private static String style(ServerSight sight) {
-        return switch (sight.role()) {
+    private static String style(ServerSight observation) {
+        return switch (observation.role()) {
             case LEADER -> "leading";
             case LOOKING -> "electing";
-            case SILENT -> sight.condition() == Condition.PAUSED ? "frozen" : "waiting";
+            case SILENT -> observation.condition() == Condition.PAUSED ? "frozen" : "waiting";
             case DOWN -> "off";
             default -> "serving";
         };

@@ -13,7 +13,7 @@ import quorumbook.labs.observe.StoredTree;
 /** Follows the log of one ZooKeeper server, for its votes and the names of its data files. Not thread-safe. */
 final class ServerLogReader {
     private static final int TAIL_LINES = 100;
-    private static final int MAX_KEPT = 400;
+    private static final int MAX_SET_SIZE = 400;
 
     private final Cluster cluster;
     private final NodeSpec server;
@@ -21,7 +21,7 @@ final class ServerLogReader {
     private final Set<String> electionLines = new LinkedHashSet<>();
     private final Set<String> dataFiles = new LinkedHashSet<>();
     private List<String> lastTail = List.of();
-    private List<Event.Voted> reported = List.of();
+    private List<Event.Voted> reportedVotes = List.of();
 
     ServerLogReader(Cluster cluster, NodeSpec server) {
         this.cluster = cluster;
@@ -57,23 +57,24 @@ final class ServerLogReader {
 
     private List<Event.Voted> newVotes() {
         List<String> lines = List.copyOf(electionLines);
-        List<Event.Voted> known = reported;
-        reported = ElectionLog.of(server.serverId(), lines, Instant.now()).ballots().stream()
+        List<Event.Voted> knownVotes = reportedVotes;
+        reportedVotes = ElectionLog.of(server.serverId(), lines, Instant.now()).ballots().stream()
                 .map(ballot -> new Event.Voted(
                         ballot.at(), server.id(), ballot.round(), ballot.leader(), ballot.zxid(), ballot.epoch()))
                 .toList();
-        Instant last =
-                known.isEmpty() ? Instant.MIN : known.get(known.size() - 1).at();
+        Instant last = knownVotes.isEmpty()
+                ? Instant.MIN
+                : knownVotes.get(knownVotes.size() - 1).at();
         // Skip votes that are older than the last known vote. When old lines are dropped, a resent vote appears with a
         // later time.
-        return reported.stream()
-                .filter(vote -> !known.contains(vote) && !vote.at().isBefore(last))
+        return reportedVotes.stream()
+                .filter(vote -> !knownVotes.contains(vote) && !vote.at().isBefore(last))
                 .toList();
     }
 
-    private static void addBounded(Set<String> kept, String value) {
-        if (kept.add(value) && kept.size() > MAX_KEPT) {
-            kept.remove(kept.iterator().next());
+    private static void addBounded(Set<String> values, String value) {
+        if (values.add(value) && values.size() > MAX_SET_SIZE) {
+            values.remove(values.iterator().next());
         }
     }
 

@@ -30,7 +30,7 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         List<ServerRow> rows = new ArrayList<>();
         for (boolean zooKeeper : List.of(true, false)) {
             List<ServerState> servers = state.servers().value().stream()
-                    .filter(server -> (server.sight().node().kind() == NodeId.Kind.ZK) == zooKeeper)
+                    .filter(server -> (server.observation().node().kind() == NodeId.Kind.ZK) == zooKeeper)
                     .toList();
             if (!servers.isEmpty()) {
                 rows.add(new ServerRow(
@@ -75,8 +75,8 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
 
     private static Optional<NodeId> inRole(List<ServerState> servers, Role role) {
         return servers.stream()
-                .map(ServerState::sight)
-                .filter(sight -> sight.role() == role && sight.condition() == Condition.RUNNING)
+                .map(ServerState::observation)
+                .filter(observation -> observation.role() == role && observation.condition() == Condition.RUNNING)
                 .map(ServerSight::node)
                 .findFirst();
     }
@@ -87,14 +87,14 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
 
     private static long countRunning(List<ServerState> servers) {
         return servers.stream()
-                .map(ServerState::sight)
-                .filter(sight -> sight.role() != Role.DOWN && sight.condition() != Condition.PAUSED)
+                .map(ServerState::observation)
+                .filter(observation -> observation.role() != Role.DOWN && observation.condition() != Condition.PAUSED)
                 .count();
     }
 
     private static List<Arc> votes(List<ServerState> servers) {
         List<NodeId> nodes =
-                servers.stream().map(server -> server.sight().node()).toList();
+                servers.stream().map(server -> server.observation().node()).toList();
         List<Arc> arcs = new ArrayList<>();
         for (int from = 0; from < servers.size(); from++) {
             int to = servers.get(from)
@@ -139,8 +139,8 @@ public record ServerRow(String name, String summary, Age age, List<ServerCard> c
         List<Arc> arcs = new ArrayList<>();
         for (int left = 0; left < servers.size(); left++) {
             for (int right = left + 1; right < servers.size(); right++) {
-                ServerSight one = servers.get(left).sight();
-                ServerSight other = servers.get(right).sight();
+                ServerSight one = servers.get(left).observation();
+                ServerSight other = servers.get(right).observation();
                 if (one.condition() == Condition.ISOLATED
                         || other.condition() == Condition.ISOLATED
                         || cuts.stream().anyMatch(cut -> cut.touches(one.node()) && cut.touches(other.node()))) {

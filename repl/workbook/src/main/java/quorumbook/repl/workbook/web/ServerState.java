@@ -18,9 +18,10 @@ import quorumbook.labs.observe.Zxid;
  * @param epoch from its {@code currentEpoch} file
  * @param vote its latest vote in an election that it has not finished
  */
-record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> epoch, Optional<Event.Voted> vote) {
-    static ServerState of(ServerSight sight) {
-        return new ServerState(sight, sight.lastZxid(), Optional.empty(), Optional.empty());
+record ServerState(
+        ServerSight observation, Optional<Zxid> lastZxid, Optional<String> epoch, Optional<Event.Voted> vote) {
+    static ServerState of(ServerSight observation) {
+        return new ServerState(observation, observation.lastZxid(), Optional.empty(), Optional.empty());
     }
 
     ServerState observed(ServerSight now, Instant at) {
@@ -37,30 +38,31 @@ record ServerState(ServerSight sight, Optional<Zxid> lastZxid, Optional<String> 
 
     /** Applies the proof that an action such as a kill took effect. The proof shows the new condition before an observation does. */
     ServerState after(Proof proof) {
-        NodeId node = sight.node();
+        NodeId node = observation.node();
         ServerSight now = switch (Verb.of(proof)) {
             case KILLED, STOPPED -> new ServerSight(node, Condition.STOPPED, Role.DOWN, Optional.empty());
             case PAUSED -> new ServerSight(node, Condition.PAUSED, Role.SILENT, Optional.empty());
             case ISOLATED ->
-                sight.condition() == Condition.RUNNING
-                        ? new ServerSight(node, Condition.ISOLATED, sight.role(), sight.lastZxid())
-                        : sight;
+                observation.condition() == Condition.RUNNING
+                        ? new ServerSight(node, Condition.ISOLATED, observation.role(), observation.lastZxid())
+                        : observation;
             case STARTED ->
-                sight.role() == Role.DOWN
+                observation.role() == Role.DOWN
                         ? new ServerSight(node, Condition.RUNNING, Role.SILENT, Optional.empty())
-                        : sight;
-            default -> sight;
+                        : observation;
+            default -> observation;
         };
         return Verb.of(proof) == Verb.WIPED ? of(now) : observed(now, proof.at());
     }
 
     ServerState voted(Event.Voted latest) {
         // A server without a leader reports no zxid, but its first vote is for itself and contains its last zxid.
-        boolean forItself = latest.leader() == sight.node().number();
-        return new ServerState(sight, forItself ? Optional.of(latest.zxid()) : lastZxid, epoch, Optional.of(latest));
+        boolean forItself = latest.leader() == observation.node().number();
+        return new ServerState(
+                observation, forItself ? Optional.of(latest.zxid()) : lastZxid, epoch, Optional.of(latest));
     }
 
     ServerState inEpoch(Optional<String> current) {
-        return new ServerState(sight, lastZxid, current, vote);
+        return new ServerState(observation, lastZxid, current, vote);
     }
 }

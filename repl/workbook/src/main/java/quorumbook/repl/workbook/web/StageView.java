@@ -64,7 +64,7 @@ public record StageView(
         ClusterState state = frame.state();
         Ages ages = new Ages(frame.at(), mode);
         Set<NodeId.Kind> kinds = state.servers().value().stream()
-                .map(server -> server.sight().node().kind())
+                .map(server -> server.observation().node().kind())
                 .collect(Collectors.toSet());
         return new StageView(
                 frame.id(),
@@ -78,13 +78,13 @@ public record StageView(
                 events(frames, frame.id(), mode));
     }
 
-    private static List<EventLine> events(List<Frame> frames, long shown, Mode mode) {
+    private static List<EventLine> events(List<Frame> frames, long shownFrameId, Mode mode) {
         List<Frame> captioned = new ArrayList<>(
                 frames.stream().filter(frame -> !frame.captions().isEmpty()).toList());
-        int until =
-                (int) captioned.stream().filter(frame -> frame.id() <= shown).count();
+        int countUpToShownFrame = (int)
+                captioned.stream().filter(frame -> frame.id() <= shownFrameId).count();
         captioned
-                .subList(Math.min(captioned.size(), until + LATER_FRAMES), captioned.size())
+                .subList(Math.min(captioned.size(), countUpToShownFrame + LATER_FRAMES), captioned.size())
                 .clear();
         // Sort by time. Frames are in the order of arrival, and a fault search reports a case only after it has ended.
         captioned.sort(Comparator.comparing(Frame::at));
@@ -92,10 +92,11 @@ public record StageView(
 
         for (int at = captioned.size() - 1; at >= 0 && lines.size() < MAX_EVENTS; at--) {
             Frame frame = captioned.get(at);
-            String position =
-                    frame.id() > shown ? "later" : frame.id() == shown && mode == Mode.FROZEN ? "current" : "";
+            String position = frame.id() > shownFrameId
+                    ? "later"
+                    : frame.id() == shownFrameId && mode == Mode.FROZEN ? "current" : "";
             while (at > 0
-                    && captioned.get(at - 1).id() != shown
+                    && captioned.get(at - 1).id() != shownFrameId
                     && captioned.get(at - 1).repeats(frame)) {
                 at--;
                 frame = frame.plus(captioned.get(at));

@@ -69,19 +69,19 @@ public record TopicsView(
 
     private static Block block(
             Partitions.Partition partition, List<GroupOffset> groups, DrawnLogs logs, boolean hasReplication) {
-        long longest = partition.longest();
+        long maxLogEnd = partition.maxLogEnd();
         Optional<LogGrid> grid = Optional.ofNullable(logs.grids().get(partition.name()))
-                .map(whole -> hasReplication ? fitted(whole) : whole.withKeysAndValues());
+                .map(whole -> hasReplication ? fitToWidth(whole) : whole.withKeysAndValues());
         List<Bar> bars = new ArrayList<>();
         if (grid.isEmpty()) {
             for (Partitions.Replica replica : partition.replicas()) {
                 boolean leads = partition.leader().equals(OptionalInt.of(replica.broker()));
-                bars.add(hasReplication ? replicaBar(replica, leads, longest) : logBar(replica, longest));
+                bars.add(hasReplication ? replicaBar(replica, leads, maxLogEnd) : logBar(replica, maxLogEnd));
             }
         }
         for (GroupOffset group : groups) {
             if (group.partition().equals(partition.name())) {
-                bars.add(groupBar(group, partition.highWatermark(), longest));
+                bars.add(groupBar(group, partition.highWatermark(), maxLogEnd));
             }
         }
         int inSync = partition.isr().size();
@@ -98,7 +98,7 @@ public record TopicsView(
                 bars);
     }
 
-    private static LogGrid fitted(LogGrid grid) {
+    private static LogGrid fitToWidth(LogGrid grid) {
         LogGrid full = grid.withKeysAndValues();
         return full.fits(GRID_CHARACTERS, TopicsView::width)
                 ? full
@@ -113,7 +113,7 @@ public record TopicsView(
                         .reduce(2, Math::max);
     }
 
-    private static Bar replicaBar(Partitions.Replica replica, boolean leads, long longest) {
+    private static Bar replicaBar(Partitions.Replica replica, boolean leads, long maxLogEnd) {
         String numbers = Texts.of("end {0} · HW {1}", offset(replica.logEnd()), offset(replica.highWatermark()));
         if (!replica.answered()) {
             numbers = replica.logEnd().isPresent() ? Texts.of("last seen: {0}", numbers) : "no answer";
@@ -123,13 +123,13 @@ public record TopicsView(
                 leads ? "★ leader" : replica.inSync() ? "in sync" : "✕ not in ISR",
                 (leads ? "leading" : replica.inSync() ? "serving" : "lagging")
                         + (replica.answered() ? "" : " outdated"),
-                percent(replica.highWatermark().orElse(0), longest),
-                percent(replica.logEnd().orElse(0), longest),
+                percent(replica.highWatermark().orElse(0), maxLogEnd),
+                percent(replica.logEnd().orElse(0), maxLogEnd),
                 numbers);
     }
 
-    private static Bar logBar(Partitions.Replica only, long longest) {
-        int end = percent(only.logEnd().orElse(0), longest);
+    private static Bar logBar(Partitions.Replica only, long maxLogEnd) {
+        int end = percent(only.logEnd().orElse(0), maxLogEnd);
         return new Bar(
                 Partitions.broker(only.broker()),
                 "",
@@ -139,15 +139,15 @@ public record TopicsView(
                 Texts.of("next offset {0}", offset(only.logEnd())));
     }
 
-    private static Bar groupBar(GroupOffset group, OptionalLong highWatermark, long longest) {
+    private static Bar groupBar(GroupOffset group, OptionalLong highWatermark, long maxLogEnd) {
         return new Bar(
                 group.group(),
                 highWatermark.isPresent()
                         ? Texts.of("lag {0}", Math.max(0, highWatermark.getAsLong() - group.committed()))
                         : "lag ?",
                 "group",
-                percent(group.committed(), longest),
-                percent(highWatermark.orElse(0), longest),
+                percent(group.committed(), maxLogEnd),
+                percent(highWatermark.orElse(0), maxLogEnd),
                 Texts.of("committed {0}", group.committed()));
     }
 
@@ -155,7 +155,7 @@ public record TopicsView(
         return offset.isPresent() ? Long.toString(offset.getAsLong()) : "?";
     }
 
-    private static int percent(long offset, long longest) {
-        return longest == 0 ? 0 : (int) Math.min(100, 100 * offset / longest);
+    private static int percent(long offset, long maxLogEnd) {
+        return maxLogEnd == 0 ? 0 : (int) Math.min(100, 100 * offset / maxLogEnd);
     }
 }

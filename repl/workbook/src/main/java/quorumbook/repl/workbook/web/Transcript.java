@@ -18,7 +18,7 @@ public final class Transcript {
     /** A notice that arrives within this time after an example, such as a watch event, is shown as the example's output. */
     private static final Duration AFTER_EXAMPLE = Duration.ofSeconds(3);
 
-    private final Deque<Recorded> recorded = new ArrayDeque<>(List.of(new Recorded(0, "", "")));
+    private final Deque<MutableEntry> mutableEntries = new ArrayDeque<>(List.of(new MutableEntry(0, "", "")));
     private Activity activity = Activity.NONE;
     private boolean isLastClosed;
     private long sectionStart;
@@ -63,7 +63,7 @@ public final class Transcript {
         static final Activity NONE = new Activity("", false, false, Optional.empty());
     }
 
-    private static final class Recorded {
+    private static final class MutableEntry {
         private final long id;
         private final String input;
         private String slot;
@@ -71,7 +71,7 @@ public final class Transcript {
         private CommandOutput output = new CommandOutput();
         private final CommandOutput jobOutput = new CommandOutput();
 
-        Recorded(long id, String input, String slot) {
+        MutableEntry(long id, String input, String slot) {
             this.id = id;
             this.input = input;
             this.slot = slot;
@@ -80,25 +80,25 @@ public final class Transcript {
 
     /** Returns the id of the new entry. */
     synchronized long begin(String input, String slot) {
-        if (recorded.size() == MAX_ENTRIES) {
-            recorded.removeFirst();
+        if (mutableEntries.size() == MAX_ENTRIES) {
+            mutableEntries.removeFirst();
         }
-        int room = MAX_LINES - CommandOutput.MAX_LINES;
-        for (Iterator<Recorded> newestFirst = recorded.descendingIterator(); newestFirst.hasNext(); ) {
-            Recorded older = newestFirst.next();
-            room -= older.output.cutTo(room);
-            room -= older.jobOutput.cutTo(room);
+        int remainingLines = MAX_LINES - CommandOutput.MAX_LINES;
+        for (Iterator<MutableEntry> newestFirst = mutableEntries.descendingIterator(); newestFirst.hasNext(); ) {
+            MutableEntry older = newestFirst.next();
+            remainingLines -= older.output.cutTo(remainingLines);
+            remainingLines -= older.jobOutput.cutTo(remainingLines);
         }
-        Recorded entry = new Recorded(recorded.getLast().id + 1, input, slot);
+        MutableEntry entry = new MutableEntry(mutableEntries.getLast().id + 1, input, slot);
         entry.state = State.RUNNING;
-        recorded.add(entry);
+        mutableEntries.add(entry);
         isLastClosed = false;
         activity = Activity.NONE;
         return entry.id;
     }
 
     synchronized void end(State state) {
-        recorded.getLast().state = state;
+        mutableEntries.getLast().state = state;
         lastEnd = Instant.now();
         activity = Activity.NONE;
     }
@@ -109,11 +109,11 @@ public final class Transcript {
     }
 
     private CommandOutput output(boolean isOfJob) {
-        if (isLastClosed && recorded.getLast().state != State.RUNNING) {
+        if (isLastClosed && mutableEntries.getLast().state != State.RUNNING) {
             begin("", "");
             end(State.DONE);
         }
-        Recorded last = recorded.getLast();
+        MutableEntry last = mutableEntries.getLast();
         if (last.state == State.RUNNING) {
             // During /try, the output of jobs is part of the steps' output.
             return isOfJob && !last.input.startsWith(TRY) ? last.jobOutput : last.output;
@@ -124,7 +124,7 @@ public final class Transcript {
 
     /** Makes the page collapse all entries before the last one. */
     synchronized void beginSection() {
-        sectionStart = recorded.getLast().id;
+        sectionStart = mutableEntries.getLast().id;
     }
 
     /** The id of the first entry that is not collapsed. */
@@ -134,7 +134,7 @@ public final class Transcript {
 
     /** Detaches all entries from the lesson's examples, which have no output after a reset. */
     synchronized void clearSlots() {
-        recorded.forEach(entry -> entry.slot = "");
+        mutableEntries.forEach(entry -> entry.slot = "");
     }
 
     synchronized void show(List<OutputLine> lines) {
@@ -151,7 +151,7 @@ public final class Transcript {
     }
 
     synchronized void add(List<OutputLine> lines, boolean isOfJob) {
-        Recorded last = recorded.getLast();
+        MutableEntry last = mutableEntries.getLast();
         boolean isExampleOver = !last.slot.isEmpty()
                 && last.state != State.RUNNING
                 && Instant.now().isAfter(lastEnd.plus(AFTER_EXAMPLE));
@@ -163,7 +163,7 @@ public final class Transcript {
     }
 
     synchronized void replace(List<OutputLine> lines) {
-        recorded.getLast().output = new CommandOutput();
+        mutableEntries.getLast().output = new CommandOutput();
         add(lines);
     }
 
@@ -180,18 +180,18 @@ public final class Transcript {
     }
 
     synchronized boolean isInQuiz() {
-        Recorded last = recorded.getLast();
+        MutableEntry last = mutableEntries.getLast();
         return last.state == State.RUNNING
                 && last.output.lines(true).stream().anyMatch(OutputLine.Options.class::isInstance);
     }
 
     /** Empty while no input runs. */
     synchronized Optional<Activity> activity() {
-        return Optional.of(activity).filter(any -> recorded.getLast().state == State.RUNNING);
+        return Optional.of(activity).filter(any -> mutableEntries.getLast().state == State.RUNNING);
     }
 
     synchronized List<Entry> entries() {
-        return recorded.stream()
+        return mutableEntries.stream()
                 .map(each -> new Entry(
                         each.id,
                         each.input,

@@ -35,13 +35,13 @@ public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<S
                 .map(Seen::value)
                 .orElse(ZnodeTree.unavailable("The tree is drawn while the page is open and a server leads."));
         WatchList watches = state.watches().map(Seen::value).orElse(new WatchList(Map.of(), 0));
-        Map<String, WatchList.Watchers> unplaced = new TreeMap<>(watches.sessions());
+        Map<String, WatchList.Watchers> watchesWithoutRow = new TreeMap<>(watches.sessions());
         List<Line> lines = new ArrayList<>();
         for (ZnodeTree.Row row : tree.rows()) {
-            lines.add(line(row, Optional.ofNullable(unplaced.remove(row.path())), learnerSessions));
+            lines.add(line(row, Optional.ofNullable(watchesWithoutRow.remove(row.path())), learnerSessions));
         }
         List<String> notes = new ArrayList<>();
-        unplaced.entrySet().stream()
+        watchesWithoutRow.entrySet().stream()
                 .limit(MAX_OTHER_WATCHES)
                 .forEach(watch -> notes.add(Texts.of(
                         "{0} is not in this tree, and is {1}.",
@@ -89,10 +89,10 @@ public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<S
     }
 
     private static String watchers(WatchList.Watchers watchers, Set<Long> learnerSessions) {
-        int others = watchers.count() - watchers.first().size();
+        int others = watchers.count() - watchers.firstSessionIds().size();
         return Texts.of(
                 "watched by {0}{1}",
-                watchers.first().stream()
+                watchers.firstSessionIds().stream()
                         .map(id -> session(id, learnerSessions))
                         .collect(Texts.joining(", ")),
                 others > 0 ? Texts.of(" and {0} more", others) : "");

@@ -22,13 +22,13 @@ import quorumbook.labs.observe.Watches;
  */
 record WatchList(Map<String, Watchers> sessions, long onChildren) {
     private static final int MAX_PATHS = 120;
-    private static final int MAX_PATH = 300;
+    private static final int MAX_PATH_LENGTH = 300;
     private static final int MAX_SESSIONS = 3;
 
-    record Watchers(int count, List<Long> first) {}
+    record Watchers(int count, List<Long> firstSessionIds) {}
 
     /** Queries the servers with ZooKeeper's four-letter commands, which need no session and use no zxid. Empty if no server answers. */
-    static Optional<WatchList> ask(Map<NodeId, Endpoint> servers, Duration timeout) {
+    static Optional<WatchList> query(Map<NodeId, Endpoint> servers, Duration timeout) {
         Map<NodeId, String> answers = FourLetterWords.ask("wchp", servers, timeout);
         return answers.isEmpty()
                 ? Optional.empty()
@@ -41,15 +41,15 @@ record WatchList(Map<String, Watchers> sessions, long onChildren) {
                 .sessions()
                 .forEach((path, ids) ->
                         all.computeIfAbsent(path, any -> new TreeSet<>()).addAll(ids)));
-        Map<String, Watchers> kept = new TreeMap<>();
+        Map<String, Watchers> watchersByPath = new TreeMap<>();
         all.forEach((path, ids) -> {
-            if (!ids.isEmpty() && kept.size() < MAX_PATHS && path.length() <= MAX_PATH) {
-                kept.put(
+            if (!ids.isEmpty() && watchersByPath.size() < MAX_PATHS && path.length() <= MAX_PATH_LENGTH) {
+                watchersByPath.put(
                         path,
                         new Watchers(
                                 ids.size(), ids.stream().limit(MAX_SESSIONS).toList()));
             }
         });
-        return new WatchList(kept, onChildren);
+        return new WatchList(watchersByPath, onChildren);
     }
 }

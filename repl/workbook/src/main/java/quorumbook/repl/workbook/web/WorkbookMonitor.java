@@ -38,7 +38,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private volatile Optional<AttemptMonitor> current = Optional.empty();
     private volatile Optional<Instant> lastCheckEnd = Optional.empty();
     /** The monitor of the lesson's attempt, retained during a visit to the playground or another lesson. */
-    private Optional<AttemptMonitor> ofLesson = Optional.empty();
+    private Optional<AttemptMonitor> lessonMonitor = Optional.empty();
 
     private long nextId = 1;
 
@@ -58,7 +58,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         }
         lastFailure.update(session);
         workbook.host().onCheck(this);
-        repeat("workbook", WORKBOOK_GAP, this::follow);
+        repeat("workbook", WORKBOOK_GAP, this::pollCurrentAttempt);
         repeat("files", FILES_GAP, this::pollFiles);
         repeat("watches", REQUESTS_GAP, gated(AttemptMonitor::pollWatches));
         repeat("partitions", REQUESTS_GAP, MAX_PARTITIONS_GAP, gated(AttemptMonitor::pollPartitions));
@@ -75,7 +75,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     }
 
     /** The page that explains the failure of the open lesson's last check, if the check failed and such a page exists. */
-    Optional<LastFailure.Shown> failure() {
+    Optional<LastFailure.IdentifiedPage> failure() {
         return lastFailure.of(workbook.session());
     }
 
@@ -93,15 +93,16 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
         return lastCheckEnd;
     }
 
-    private void follow() {
+    private void pollCurrentAttempt() {
         if (attempt().isEmpty()) {
-            Optional<AttemptMonitor> left = current;
+            Optional<AttemptMonitor> previousMonitor = current;
             AttemptSession session = workbook.session();
             current = session.attemptIfReady()
-                    .map(attempt -> ofLesson.filter(kept -> kept.session().equals(session))
+                    .map(attempt -> lessonMonitor
+                            .filter(kept -> kept.session().equals(session))
                             .orElseGet(() ->
                                     monitor(session, attempt, attempt.history().events())));
-            left.ifPresent(AttemptMonitor::disconnect);
+            previousMonitor.ifPresent(AttemptMonitor::disconnect);
         }
         attempt().ifPresent(AttemptMonitor::pollWorkbook);
     }
@@ -109,7 +110,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private AttemptMonitor monitor(AttemptSession session, Attempt attempt, List<Event> past) {
         AttemptMonitor monitor = new AttemptMonitor(nextId++, session, attempt, past);
         if (session.equals(workbook.lesson().session())) {
-            ofLesson = Optional.of(monitor);
+            lessonMonitor = Optional.of(monitor);
         }
         return monitor;
     }
@@ -125,11 +126,11 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     }
 
     @FunctionalInterface
-    private interface Source {
+    private interface AttemptPoll {
         void poll(AttemptMonitor monitor) throws Exception;
     }
 
-    private RequestGate.Poll gated(Source source) {
+    private RequestGate.Poll gated(AttemptPoll source) {
         return () -> gate.runIfOpen(() -> {
             Optional<AttemptMonitor> monitor = attempt();
             if (monitor.isPresent()) {

@@ -20,7 +20,7 @@ import quorumbook.labs.text.Texts;
 record ZnodeTree(String source, List<Row> rows) {
     static final int MAX_ROWS = 120;
     static final int MAX_CHILDREN = 25;
-    private static final int MAX_PATH = 300;
+    private static final int MAX_PATH_LENGTH = 300;
     /** The children of this znode are not drawn, because ZooKeeper's own znodes would use rows that the learner's znodes need. */
     static final String SYSTEM = "/zookeeper";
 
@@ -52,7 +52,7 @@ record ZnodeTree(String source, List<Row> rows) {
         rows.add(new Row(path, depth, znode, 0));
         int shown = 0;
         for (String child : below) {
-            if (shown < MAX_CHILDREN && rows.size() < MAX_ROWS && child.length() <= MAX_PATH) {
+            if (shown < MAX_CHILDREN && rows.size() < MAX_ROWS && child.length() <= MAX_PATH_LENGTH) {
                 add(child, depth + 1, znodes, children, rows);
                 shown++;
             }

@@ -31,10 +31,10 @@ final class ZooKeeperFilePoller {
     private final Instant since;
     private final Map<NodeId, ServerLogReader> logs = new LinkedHashMap<>();
     /** The observation of the leader that the drawn tree fully reflects. While the leader's state equals it, no files are read. */
-    private Optional<ServerSight> upToDateWith = Optional.empty();
+    private Optional<ServerSight> fullyReadLeaderState = Optional.empty();
 
     private Optional<StoredTree> lastRead = Optional.empty();
-    private ZnodeTree drawn = ZnodeTree.unavailable("");
+    private ZnodeTree drawnTree = ZnodeTree.unavailable("");
     private long bytesRead;
     private boolean tooLarge;
 
@@ -73,22 +73,22 @@ final class ZooKeeperFilePoller {
             return;
         }
         observation.servers().stream()
-                .filter(sight -> sight.role() == Role.LEADER || sight.role() == Role.STANDALONE)
-                .filter(sight -> sight.lastZxid().isPresent())
+                .filter(server -> server.role() == Role.LEADER || server.role() == Role.STANDALONE)
+                .filter(server -> server.lastZxid().isPresent())
                 // Take the leader with the highest zxid, because an isolated leader may not know yet that it has a
                 // successor.
-                .max(Comparator.comparing(sight -> sight.lastZxid().orElseThrow()))
+                .max(Comparator.comparing(server -> server.lastZxid().orElseThrow()))
                 .ifPresent(leader -> updateTree(leader, observation.at()));
     }
 
     private void updateTree(ServerSight leader, Instant at) {
         Optional<StoredTree> before = lastRead;
-        if (!tooLarge && !upToDateWith.equals(Optional.of(leader))) {
+        if (!tooLarge && !fullyReadLeaderState.equals(Optional.of(leader))) {
             try {
                 readTree(leader);
             } catch (TooLargeException e) {
                 tooLarge = true;
-                drawn = ZnodeTree.unavailable(Texts.of(
+                drawnTree = ZnodeTree.unavailable(Texts.of(
                         "The tree is not drawn: the data files of {0} exceed {1} MB. Use zk ls.",
                         leader.node(), MAX_BYTES >> 20));
             }
@@ -96,7 +96,7 @@ final class ZooKeeperFilePoller {
         Optional<StoredTree> after = lastRead;
         boolean changed = before.isPresent() && after.isPresent() && !before.equals(after);
         recording.treeRead(
-                drawn,
+                drawnTree,
                 at,
                 changed ? ZnodeTree.changes(before.get().znodes(), after.get().znodes()) : List.of());
     }
@@ -108,16 +108,16 @@ final class ZooKeeperFilePoller {
         Optional<StoredTree> tree = StoredTree.read(
                 Objects.requireNonNull(logs.get(node)).dataFiles(), file -> dataFile(node, file), committed);
         if (tree.isEmpty()) {
-            drawn = ZnodeTree.unavailable(
+            drawnTree = ZnodeTree.unavailable(
                     Texts.of("The tree is not drawn: no snapshot of {0} was found. Use zk ls.", node));
             return;
         }
         // The tree is complete if it has the committed zxid, or if that zxid is the first of an epoch, which is not a
         // transaction. The files may lag, because a transaction can be committed before the leader has written it.
         boolean complete = committed.counter() == 0 || tree.get().zxid().equals(committed);
-        upToDateWith = complete ? Optional.of(leader) : Optional.empty();
+        fullyReadLeaderState = complete ? Optional.of(leader) : Optional.empty();
         lastRead = tree;
-        drawn = ZnodeTree.of(
+        drawnTree = ZnodeTree.of(
                 Texts.of(
                         complete
                                 ? "From the data files of {0}, up to zxid {1}."

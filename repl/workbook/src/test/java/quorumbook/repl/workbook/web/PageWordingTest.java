@@ -44,9 +44,9 @@ class PageWordingTest {
     void aMessageNamesAQuestionByItsLabelExceptInACommand() {
         QuestionNames names = QuestionNames.of(content.lesson(LessonId.of("zookeeper/node-kinds")));
 
-        assertThat(names.in("left-after-close is wrong: /predict left-after-close x"))
+        assertThat(names.replaceIdsIn("left-after-close is wrong: /predict left-after-close x"))
                 .isEqualTo("Question 3 is wrong: /predict left-after-close x");
-        assertThat(names.in("You have not answered the question after-plain yet."))
+        assertThat(names.replaceIdsIn("You have not answered the question after-plain yet."))
                 .isEqualTo("You have not answered Question 2 yet.");
     }
 }
