@@ -298,7 +298,10 @@ final class KafkaCleaner {
                 .get();
     }
 
-    /** Waits until no broker's log directories have a replica of a learner's topic, because brokers learn of a deletion with a delay. */
+    /**
+     * Waits until no broker's log directories have a replica of a learner's topic, because brokers learn of a deletion with a delay. Throws
+     * {@link NotEmptyException} after {@link #TIMEOUT}.
+     */
     static void verifyNoReplicas(Admin admin, Set<Integer> brokers) throws InterruptedException, NotEmptyException {
         Eventually.Sight<Set<String>> remainingTopics =
                 Eventually.look(TIMEOUT, () -> topicsWithReplicas(admin, brokers), Set::isEmpty);
