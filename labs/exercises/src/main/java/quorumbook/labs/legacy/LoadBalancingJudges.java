@@ -70,7 +70,10 @@ final class LoadBalancingJudges {
         return counts;
     }
 
-    /** Between two observations, each call must have chosen a server with the lowest count, and no other count may have changed. */
+    /**
+     * Between two observations, the calls, taken in some order, must each have chosen a server with the lowest count. No other count may
+     * have changed.
+     */
     private static Verdict countsMatch(Evidence phase) {
         List<Event.TreeSeen> snapshots = phase.all(Event.TreeSeen.class);
         require(snapshots.size() > 1, "the counts were not read");

@@ -47,7 +47,7 @@ final class AccessProbe {
                     .filter(id -> !knownIds.contains(id))
                     .toList();
         } catch (KeeperException.NoAuthException | KeeperException.NoNodeException e) {
-            // Another check reports that the znode is missing, or that the owner lacks permissions.
+            // The probe of the owner's own rights shows that the znode is missing, or that the owner lacks permissions.
             return List.of();
         }
     }

@@ -203,7 +203,10 @@ public final class CompareAndSet extends Exercise {
         }
     }
 
-    /** Drops the program's request while another client adds 1. The program must not mistake the higher value for its own write. */
+    /**
+     * Drops the program's request, in one of the cases while another client adds 1. The program must not mistake the higher value for its
+     * own write.
+     */
     private static void lostRequest(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
