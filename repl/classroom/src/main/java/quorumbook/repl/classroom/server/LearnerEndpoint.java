@@ -165,7 +165,10 @@ record LearnerEndpoint(
         }
     }
 
-    /** Reads the rest of the body. Closing with unread bytes resets the connection, and a sending workbook would miss the refusal. */
+    /**
+     * Reads the rest of the body, but gives up after {@link #DISCARD_TIMEOUT} or if the sender stalls. Closing with unread bytes resets the
+     * connection, and a sending workbook would miss the refusal.
+     */
     private static void discardBody(Context request) {
         EndPoint connection = ServletContextRequest.getServletContextRequest(request.req())
                 .getConnectionMetaData()

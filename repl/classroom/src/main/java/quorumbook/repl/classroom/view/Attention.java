@@ -24,7 +24,10 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
 
     public record Stuck(int learner, String name, String lesson, String time, String detail) {}
 
-    /** A learner who has not started the exercise that the page focuses on. {@code where} names their open lesson, or says "away". */
+    /**
+     * A learner who has not started the exercise that the page focuses on. {@code where} names their open lesson, or says "away" or "has it
+     * open".
+     */
     public record NotStarted(String name, String where) {}
 
     static Attention of(List<LearnerStatus> learners, Optional<Curriculum.Exercise> focus, boolean projector) {

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.report.KnownMistakes;
 /**
  * A check that fails for some learners who have not passed its exercise, and the known mistakes that cause the failure.
  *
- * @param link the URL of the recorded wrong answer that this check catches and that is most like these learners' work
+ * @param link the URL of the recorded wrong answer that this check catches and that shares the most wrong predictions with these learners
  */
 public record CommonFailure(
         String exercise, String check, String claim, int learners, List<Mistake> mistakes, Optional<String> link) {

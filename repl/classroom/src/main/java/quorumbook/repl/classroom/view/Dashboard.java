@@ -93,7 +93,10 @@ public record Dashboard(
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
 
-    /** The exercise that most learners have open. Absent learners count only if no learner is connected. Syllabus order breaks ties. */
+    /**
+     * The exercise that most learners have open. A lesson without an exercise counts for the next exercise. Absent learners count only if
+     * no learner is connected. Syllabus order breaks ties.
+     */
     private static Optional<Curriculum.Exercise> mostOpenedExercise(
             Curriculum curriculum, List<LearnerStatus> members) {
         List<LearnerStatus> connected = filter(members, LearnerStatus::isConnected);
