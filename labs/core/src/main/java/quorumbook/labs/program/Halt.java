@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A point at which a trial blocks a worker. The trial's handler for the worker's {@code report} calls invokes {@link #standStill}, so
- * {@code report} does not return until the trial calls {@link #goOn}. A halt can be released only once. Thread-safe.
+ * A point at which a trial blocks a worker. The thread that handles the worker's {@code report} call or network message invokes
+ * {@link #standStill}, and so waits until the trial calls {@link #goOn}. A halt can be released only once. Thread-safe.
  */
 public final class Halt {
     /** Prevents a worker from being blocked forever. It is longer than any trial. */

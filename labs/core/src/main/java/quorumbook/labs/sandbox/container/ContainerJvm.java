@@ -103,8 +103,9 @@ final class ContainerJvm implements SandboxedJvm {
     }
 
     /**
-     * Waits for the container to exit. Untrusted code can itself exit with the status {@link #KILLED}. So that status is attributed to a
-     * lack of memory only if Docker reports an out-of-memory kill, or if the kernel's count of such kills has risen in the meantime.
+     * Waits for the container to exit. Untrusted code can itself exit with the status {@link #KILLED}. So that status counts as exceeding
+     * the memory limit only if Docker reports an out-of-memory kill. Otherwise, if the kernel's count of such kills has risen in the
+     * meantime, the exit is marked as not observed, so that the program is not blamed.
      */
     private End await(SandboxContainer container, long oomKillsBefore) throws InterruptedException {
         ContainerState state = container.awaitEnd();
@@ -143,7 +144,10 @@ final class ContainerJvm implements SandboxedJvm {
         return streams.errors();
     }
 
-    /** Closing this stream detaches from the container, because docker-java has no other way to close a container's standard input. */
+    /**
+     * Closing this stream detaches from the container, because docker-java has no other way to close a container's standard input. If no
+     * output has arrived yet, closing kills the JVM instead.
+     */
     @Override
     public OutputStream input() {
         return streams.input(this::closeInput);

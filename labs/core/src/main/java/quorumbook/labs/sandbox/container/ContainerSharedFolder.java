@@ -101,7 +101,10 @@ record ContainerSharedFolder(Engine engine, String id, String folder) implements
                         .exec());
     }
 
-    /** Reads the folder until two reads agree, because a concurrent write can truncate the archive that the engine returns. */
+    /**
+     * Reads the folder until two reads agree, at most {@link #MAX_READS} times, because a concurrent write can truncate the archive that
+     * the engine returns.
+     */
     @Override
     public Map<String, byte[]> files() {
         Map<String, byte[]> before = read();
