@@ -17,9 +17,9 @@ import quorumbook.agent.worker.LearnerFrames;
 /**
  * The slf4j provider of the agent JVM. The system property {@code slf4j.provider} names it.
  *
- * <p>If the learner's own libraries have a backend such as Logback, all code except the ZooKeeper and Kafka clients uses that backend,
- * because Spring Boot and many programs cast slf4j's objects to its classes. The clients always get an {@link AgentLogger}, whose Javadoc
- * explains why.
+ * <p>If the learner's own libraries have a backend such as Logback, all code except the client libraries (ZooKeeper, Kafka, Curator and
+ * Netty) uses that backend, because Spring Boot and many programs cast slf4j's objects to its classes. The clients always get an
+ * {@link AgentLogger}, whose Javadoc explains why.
  */
 public final class Slf4jProvider implements SLF4JServiceProvider {
     /** System property of a JVM that has the learner's own libraries. Other JVMs do not search their jars for a backend. */
