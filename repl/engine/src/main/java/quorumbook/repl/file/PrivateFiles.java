@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import quorumbook.labs.io.AtomicFiles;
 
-/** Writes files that only their owner can read. Each method syncs its changes to the disk before it returns. */
+/** Writes files that only their owner can read. A written file or a new folder is on the disk when the method returns. */
 public final class PrivateFiles {
     private PrivateFiles() {}
 

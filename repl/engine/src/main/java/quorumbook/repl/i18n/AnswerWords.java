@@ -34,7 +34,10 @@ public final class AnswerWords {
                 .orElse(answer);
     }
 
-    /** Returns the first valid combination of the words' English meanings. One word may have several, such as "no" and "none". */
+    /**
+     * Returns the first valid combination of the words' English meanings, or the unchanged answer if that is valid or no valid combination
+     * is found. One word may have several meanings, such as "no" and "none".
+     */
     static String inEnglish(Translator translator, String answer, Predicate<String> isValidAnswer) {
         if (isValidAnswer.test(answer)) {
             return answer;

@@ -213,7 +213,10 @@ final class CommandNormalizer {
                         && !OPTION_OR_OPERATOR.matcher(next).matches());
     }
 
-    /** Removes a final semicolon, unless it is data: the whole value, a separator as in {@code a=1;b=2;}, or Chinese punctuation. */
+    /**
+     * Removes a final semicolon, unless it is data: the whole value, a separator as in {@code a=1;b=2;}, a part of an unclosed quotation,
+     * or the punctuation of a Chinese value.
+     */
     private void removeSemicolon() {
         int last = words.size() - (word(words.size() - 1).isEmpty() ? 2 : 1);
         String text = word(last);

@@ -34,7 +34,9 @@ public final class LearnerPrograms implements AutoCloseable {
     private final List<DedicatedWorker> runningWorkers = new ArrayList<>();
     private boolean closed;
 
-    /** @param java supplies the learner's compiled code; it is called each time that a program starts */
+    /**
+     * @param java supplies the evaluator of the learner's Java, which compiles the program; it is called whenever the evaluator is needed
+     */
     public LearnerPrograms(WorkerJvmPool pool, Supplier<LearnerJava> java) {
         this.pool = pool;
         this.java = java;

@@ -74,7 +74,10 @@ final class ReceivedLog {
         return toProgramLog(context.newSourceMap());
     }
 
-    /** The settings of the worker's Kafka clients, without source lines, which the compiler would have to look up for every case. */
+    /**
+     * The settings of the worker's Kafka clients, without source lines, which the compiler would have to look up for every case of a fault
+     * search.
+     */
     List<ClientSettings> kafkaClients() throws InterruptedException {
         if (!update(SETTINGS_TIMEOUT)) {
             throw new ClusterException("The lab could not read the settings of your clients. Is the machine busy?");
