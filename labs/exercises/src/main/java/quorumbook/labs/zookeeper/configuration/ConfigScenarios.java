@@ -59,7 +59,7 @@ final class ConfigScenarios {
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
     }
 
-    /** Runs without a subscriber if followConfig has already failed a claim, so that the learner's publish is judged independently. */
+    /** Runs without a subscriber if REACHES_ALL or NO_POLLING has failed, so that a known mistake in followConfig does not fail publish. */
     ConfigScenarios forPublishers() {
         hasSubscriber = !run.hasFailed(Configuration.REACHES_ALL) && !run.hasFailed(Configuration.NO_POLLING);
         return this;
