@@ -266,7 +266,7 @@ public sealed interface Fault
      * that the server refuses is skipped.
      *
      * @param below the path prefix that the request must match
-     * @deprecated use {@code ActiveFault.lostReply()} in a fault search
+     * @deprecated use {@code Disturbance.lostReply()} in a fault search
      */
     @Deprecated
     record LostReply(ClientLink link, RequestKind kind, String below) implements OnClientLink {
@@ -290,7 +290,7 @@ public sealed interface Fault
      * The next request of this kind never reaches the server. The client loses its connection, as it would if only the reply were lost.
      *
      * @param below the path prefix that the request must match
-     * @deprecated use {@code ActiveFault.lostRequest()} in a fault search
+     * @deprecated use {@code Disturbance.lostRequest()} in a fault search
      */
     @Deprecated
     record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
@@ -309,7 +309,7 @@ public sealed interface Fault
      * Holds the reply to the next request of this kind, so that the trial can act before the client sends another request.
      *
      * @param below the path prefix that the request must match
-     * @deprecated use {@code ActiveFault.change} in a fault search
+     * @deprecated use {@code Disturbance.change} in a fault search
      */
     @Deprecated
     record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {
