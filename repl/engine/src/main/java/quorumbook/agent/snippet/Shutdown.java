@@ -89,7 +89,10 @@ final class Shutdown {
         }
     }
 
-    /** Polls until {@link #threads} is empty. A join is not enough, because {@link TaskThread#SHARED} leaves the code but does not exit. */
+    /**
+     * Polls until {@link #threads} is empty or the limit has passed. A join is not enough, because {@link TaskThread#SHARED} leaves the
+     * learner's code but does not exit.
+     */
     private void awaitReturn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         for (List<Thread> remainingThreads = threads();
