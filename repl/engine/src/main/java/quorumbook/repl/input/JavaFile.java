@@ -32,7 +32,9 @@ public final class JavaFile {
         this.text = text;
     }
 
-    /** Creates a file for text that has no file name. The file is named after its first type. */
+    /**
+     * Creates a file for text that has no file name. The file is named after its first type, or {@code Solution.java} if there is no type.
+     */
     static JavaFile unnamed(String text) {
         JavaFile file = new JavaFile("", text);
         JavaFile named = new JavaFile(file.typeNames().stream().findFirst().orElse("Solution") + SUFFIX, text);
