@@ -213,8 +213,8 @@ public final class Attempt implements AutoCloseable {
     }
 
     /**
-     * If all servers are running, waits until every KRaft broker has received the metadata changes so far. At the prompt this happens while
-     * the learner types the next line, but a script is faster than the brokers.
+     * If all servers are running, waits up to 10 s until every KRaft broker has received the metadata changes so far. At the prompt this
+     * happens while the learner types the next line, but a script is faster than the brokers.
      */
     public void letBrokersHear() throws InterruptedException {
         boolean hasKRaft = cluster().spec() instanceof KRaft || cluster().spec() instanceof SideBySide;

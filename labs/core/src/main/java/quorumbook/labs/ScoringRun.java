@@ -42,7 +42,8 @@ public interface ScoringRun {
 
     /**
      * Cuts the history after the phase that contains {@code failure}, and drops the diagnostic output of later phases too. Later phases of
-     * a scoring run reuse the workers' names, so their output could be mistaken for the output of the phase that failed.
+     * a scoring run reuse the workers' names, so their output could be mistaken for the output of the phase that failed. A history without
+     * a scoring run is returned unchanged.
      */
     static History upToPhaseOf(History history, Event failure) {
         List<Event> events = history.withoutOutput().events();

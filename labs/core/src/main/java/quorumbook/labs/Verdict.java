@@ -44,7 +44,7 @@ public sealed interface Verdict {
 
     /**
      * Attaches these events to a fail as its evidence, and returns any other verdict unchanged. The fail becomes unknown if one of the
-     * events is a timeout during which the program was starved of CPU.
+     * events is a timeout during which other load starved the program of CPU; see {@link Waited#doubt()}.
      */
     default Verdict at(History history, Event... events) {
         return this instanceof Fail fail
@@ -73,7 +73,7 @@ public sealed interface Verdict {
     }
 
     /**
-     * Turns a pass or a fail into unknown if the wait that it is based on ran while the program was starved of CPU.
+     * Turns a pass or a fail into unknown if other load starved the program of CPU during the wait that the verdict is based on.
      *
      * @param name the name of the note that recorded the wait; the last such note is used
      */

@@ -37,7 +37,9 @@ public interface Backend {
         }
     }
 
-    /** Stops pulling images for later exercises. Use it in a command that runs one exercise, whose exit would cancel such pulls. */
+    /**
+     * Starts no more pulls of images for later exercises. Use it in a command that runs one exercise, whose exit would cancel such pulls.
+     */
     default void disableBackgroundPulls() {}
 
     /** Whether this backend can start servers of this software on this system now, without a download. */

@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A fault that a backend can inject into a node. A backend refuses a fault that it does not support, and never substitutes a milder one.
+ * A fault that a backend can inject into a node of a given software. A backend refuses a fault that it does not support, and never
+ * substitutes a milder one.
  */
 public enum Capability {
     KILL,
