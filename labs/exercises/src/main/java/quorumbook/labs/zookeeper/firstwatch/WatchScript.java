@@ -126,8 +126,8 @@ final class WatchScript {
     }
 
     /**
-     * The number of watch notifications that the server has sent. It counts a notification before it answers the write. The server cannot
-     * list child watches, so the only way to detect one is to fire it.
+     * The number of watch notifications that the server has sent, except those for deleted znodes. It counts a notification before it
+     * answers the write. The server cannot list child watches, so the only way to detect one is to fire it.
      */
     private long notifications() {
         return Stream.of("changed", "children", "created")

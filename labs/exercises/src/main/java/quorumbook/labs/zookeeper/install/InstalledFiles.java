@@ -71,7 +71,7 @@ final class InstalledFiles {
         return events;
     }
 
-    /** Whether the file is outside the servers' data folders, and within the depth limit. */
+    /** Whether the file is outside the {@code version-2} folders, which the servers write, and within the depth limit. */
     private static boolean isLearnerFile(String name) {
         return !name.contains(SERVER_DATA_FOLDER) && name.split("/").length <= DEPTH;
     }
