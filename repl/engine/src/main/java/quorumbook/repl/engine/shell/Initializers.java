@@ -30,7 +30,7 @@ final class Initializers {
 
     private final List<SavedInvocation> savedInvocations = new ArrayList<>();
 
-    /** The program's set-up statements (those that every worker runs) that have not been evaluated yet. */
+    /** The texts of the program's set-up lines that have not been evaluated yet. Every worker runs these lines to prepare the program. */
     private final List<String> expectedSetUp = new ArrayList<>();
 
     private record SavedInvocation(Snippet snippet, byte[] invocation) {

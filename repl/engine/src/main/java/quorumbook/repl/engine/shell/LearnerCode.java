@@ -71,7 +71,8 @@ record LearnerCode(
                 .forEach(offset -> problems.removeIf(each -> each.from() == offset));
         if (snippet instanceof DeclarationSnippet declaration
                 && shell.unresolvedDependencies(declaration).findAny().isPresent()) {
-            // JShell reports the position of a missing name only for a statement, so wrap the declaration in a block.
+            // JShell reports the position of a missing name only for a statement, which cannot wait for a later
+            // declaration. So wrap the declaration in a block.
             String opening = "{ class $Local {";
             Snippet statement =
                     shell.eval(opening + snippet.source() + "\n;}}").get(0).snippet();
@@ -93,7 +94,7 @@ record LearnerCode(
                 members().filter(ParsedInput::isVariable).map(ParsedInput::text).toList());
     }
 
-    /** Drops all definitions of that name, and returns whether there were any. */
+    /** Drops all definitions of that name, and forgets its declarations that did not compile. Returns whether there were any of either. */
     boolean drop(String name) {
         List<Snippet> named = snippets()
                 .filter(each -> each instanceof PersistentSnippet definition

@@ -274,8 +274,8 @@ final class LocalShell implements Shell {
     @Override
     public List<byte[]> initializers() {
         if (program.isClass()) {
-            // A program's class initializes its own fields. The variables of snippets are then only experiments, which
-            // workers do not need.
+            // A program's class initializes its own fields. The variables of snippets are then only trial lines and
+            // experiments, which workers do not need.
             return List.of();
         }
         List<String> clusterMethods = learnerCode.methodsThatUseCluster();

@@ -60,7 +60,10 @@ public final class ProgramCompiler {
                         : List.of());
     }
 
-    /** The errors in text order, without those that another error causes. If there is a syntax error, only one syntax error is returned. */
+    /**
+     * The errors in text order, without those that another error causes. If there are syntax errors, the list has one of them and nothing
+     * else.
+     */
     public List<CompileProblem> errors(String fileName, String text, List<String> helpers) {
         return problemsIn(fileName, shell -> errors(shell, ProgramText.of(text, shell.reader()), helpers));
     }

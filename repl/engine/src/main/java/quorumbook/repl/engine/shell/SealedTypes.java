@@ -114,11 +114,11 @@ record SealedTypes(Supplier<Stream<String>> snippets) {
     }
 
     /**
-     * Adds a {@code default} case to each switch that lacks one. Since Java 21, a switch over a sealed type needs no {@code default}, but a
-     * switch over an opened type does.
+     * Adds a {@code default} case to each switch that javac rejected for not covering all values. Since Java 21, a switch over a sealed
+     * type needs no {@code default}, but a switch over an opened type does.
      *
      * @param offset where the snippet begins in the text that the problems refer to
-     * @return the edited snippet; empty if the snippet has other errors
+     * @return the edited snippet; empty if the snippet has no such error or has other errors, or if no type has been opened
      */
     Optional<String> withDefaultCases(String snippet, List<CompileProblem> problems, int offset) {
         if (!lacksOnlyDefaultCases(problems)) {
