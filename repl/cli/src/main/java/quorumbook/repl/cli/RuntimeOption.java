@@ -12,7 +12,10 @@ import picocli.CommandLine.TypeConversionException;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 
-/** The option {@code --runtime}, before or after the sub-command. Its default is {@code QUORUMBOOK_RUNTIME}, or else auto. */
+/**
+ * The option {@code --runtime}, before or after the sub-command. Its default is {@code QUORUMBOOK_RUNTIME}, or else auto. An unknown value
+ * is a usage error.
+ */
 final class RuntimeOption {
     private static final String NAME = "--runtime";
 

@@ -62,7 +62,7 @@ final class SandboxOption {
         return sandboxName().equals(CONTAINER);
     }
 
-    /** Pulls the sandbox's image and tests it. If no sandbox is requested, warns of the risk instead. */
+    /** Pulls the sandbox's image and tests the sandbox. If the options turn the sandbox off, warns of the risk instead. */
     void require(AppContext app, Screen screen) {
         if (isContainer()) {
             try {
