@@ -16,7 +16,10 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 
-/** Marks the step that caused a case to fail, and the related steps. A step is marked only if the history proves its role. */
+/**
+ * Marks the step that caused a case to fail, and the related steps. A step is marked as the cause only if the history proves what is wrong
+ * with it. The related steps are guesses.
+ */
 final class Findings {
     private static final Pattern READ_DATA = Pattern.compile("\"(.+)\" v\\d+");
 
