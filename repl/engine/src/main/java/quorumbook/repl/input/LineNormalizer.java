@@ -232,8 +232,8 @@ final class LineNormalizer {
 
     private String withWrappedLines(String typed, Language language) {
         String command = CommandNormalizer.normalize(typed, language, this::recordCorrection);
-        // In a pasted transcript, only an option continues a command. Any other line may be an error message about a
-        // missing value.
+        // In a pasted transcript, only a line that begins with an option is joined here. Any other line may be an error
+        // message about a missing value.
         while (linesRead < lines.size()
                 && !ShellCommand.continuesOnNextLine(command, command.length())
                 && (expectedOutput == Output.NONE

@@ -22,7 +22,10 @@ public final class MainMethod {
     private static final Pattern CALL = Pattern.compile(
             "(?:new )?([\\p{javaJavaIdentifierPart}.]+)(?:\\(\\))?\\.main\\((?:new String(?:\\[0]|(\\[] \\{.*})))?\\);");
 
-    /** A rank penalty for the forms of {@code main} that Java 25 added, so that a static {@code main(String[])} is preferred. */
+    /**
+     * A rank penalty for the forms of {@code main} that Java 25 added, so that a file whose static {@code main(String[])} ran in an earlier
+     * release still runs that method.
+     */
     private static final int NEWER_FORM_PENALTY = 100;
 
     private MainMethod() {}
