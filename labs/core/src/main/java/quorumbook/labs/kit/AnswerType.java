@@ -46,7 +46,10 @@ public record AnswerType<T>(
         this(form, example, parser, List.of(), "");
     }
 
-    /** Sets the {@link #pattern} for web pages. The expression must work in Java and JavaScript, and may contain {@code $name}. */
+    /**
+     * Sets the {@link #pattern}, so that web pages accept only answers that match it. The expression must work in Java and JavaScript, and
+     * may contain {@code $name}.
+     */
     public AnswerType<T> matching(String regex) {
         return new AnswerType<>(form, example, parser, choices, regex);
     }
