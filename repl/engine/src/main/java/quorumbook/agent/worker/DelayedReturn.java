@@ -125,7 +125,10 @@ final class DelayedReturn {
         }
     }
 
-    /** Waits for the triggered watchers, and for the callbacks of the requests that those watchers send. */
+    /**
+     * Waits for the triggered watchers, and for the callbacks of the requests that those watchers send. Gives up after {@link #MAX_DELAY},
+     * or if a watcher is blocked.
+     */
     private void awaitWatchers(Object lastBeforeReply) throws InterruptedException {
         long deadline = System.nanoTime() + MAX_DELAY.toNanos();
         Object last = lastBeforeReply;
