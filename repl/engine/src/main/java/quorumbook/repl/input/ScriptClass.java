@@ -79,7 +79,7 @@ public final class ScriptClass {
         try {
             new NameScanner().scan(parsed.types(), null);
         } catch (StackOverflowError nestedTooDeep) {
-            // Ignore code that is nested this deeply. The compiler reports it later.
+            // Forget all the used names found so far. The compiler reports code that is nested this deeply.
             usedNames.clear();
         }
     }
