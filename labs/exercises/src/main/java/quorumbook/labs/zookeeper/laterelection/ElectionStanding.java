@@ -82,7 +82,8 @@ record ElectionStanding(NodeId server, long epoch, Zxid zxid) {
 
     /**
      * Reads a running server's epoch and zxid from its first vote for itself after it last led or joined in {@code epoch}. Later votes do
-     * not count, because a follower is brought up to date after an election. If there is no such vote, the server's current state is used.
+     * not count, because a follower is brought up to date after an election. If there is no such vote and the log is not truncated, the
+     * server's current state is used.
      */
     private static Optional<ElectionStanding> fromFirstVote(History history, ServerSight observed, long epoch) {
         NodeId server = observed.node();

@@ -65,7 +65,9 @@ public final class LaterElection extends Exercise {
     static final Question<Decider> ONE_OR_TWO =
             new Question<>("between-1-and-2", "What decides between zk1 and zk2: epoch, zxid or sid?", DECIDER);
 
-    /** Stored with a prediction: the highest epoch on any disk when the learner answered. Absent if zk3 was the only leader then. */
+    /**
+     * Stored with a prediction: the highest epoch on any disk when the learner answered. Absent if {@link #thirdLeadsAlone} was true then.
+     */
     static final Note<Long> LATEST_EPOCH = Note.number("latest epoch");
 
     static final Note<Zxid> LAST_ZXID = Note.zxid("last zxid on the disk of ");
@@ -125,8 +127,8 @@ public final class LaterElection extends Exercise {
     }
 
     /**
-     * Whether zk3 is the leader and every other server follows or is down. The role of zk3 alone is not enough: after a pause, a former
-     * leader briefly reports that it still leads, while its successor may be paused or isolated.
+     * Whether the roles are stable, zk3 is the leader, and every other server follows or is down. The role of zk3 alone is not enough:
+     * after a pause, a former leader briefly reports that it still leads, while its successor may be paused or isolated.
      */
     static boolean thirdLeadsAlone(Map<String, String> situation) {
         Event.Predicted prediction = new Event.Predicted(Instant.EPOCH, "", "", situation);
