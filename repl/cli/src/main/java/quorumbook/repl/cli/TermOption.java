@@ -110,7 +110,10 @@ final class TermOption {
         return release ? named(term) : List.of();
     }
 
-    /** Returns a warning for each assignment whose due time is probably left over from an earlier academic term. */
+    /**
+     * Returns a warning for each assignment whose due time is probably left over from an earlier academic term, unless
+     * {@code --confirm-due-times} was given.
+     */
     List<String> monthsLateWarnings(List<Assignment> assignments, GradeClass gradeClass) {
         return assignments.stream()
                 .filter(each -> !dueTimesConfirmed && each.isMonthsLate(gradeClass.firstArrivals(each)))

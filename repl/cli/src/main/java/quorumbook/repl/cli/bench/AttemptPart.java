@@ -13,7 +13,7 @@ enum AttemptPart {
     START("start"),
     /** Intervals that end with an event of no other category, such as a client's request or its reply. */
     LOAD("load"),
-    /** Intervals that end when a fault was proved or healed. */
+    /** Intervals that end when a fault or an action on a node took effect, was healed, or could not be proved. */
     FAULT("fault"),
     /** Intervals that end when a server voted or became the leader. */
     ELECTION("election"),

@@ -142,7 +142,10 @@ final class ProgramCheckBenchmark implements SpeedBenchmark {
         return values;
     }
 
-    /** Loads and checks the answer {@code times} times on new servers. Returns the seconds until each check showed its pass or failure. */
+    /**
+     * Loads and checks the answer {@code times} times in one new workbook. Returns the seconds until each check showed its pass or failure,
+     * or an empty list if a verdict was not as declared.
+     */
     private List<Double> check(Path home, Answer answer, int times) throws Exception {
         List<Double> seconds = new ArrayList<>();
         try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {
