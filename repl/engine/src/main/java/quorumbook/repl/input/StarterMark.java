@@ -23,8 +23,8 @@ public final class StarterMark {
         boolean hasTextBlock = source.contains("\"\"\"");
         StringBuilder code = new StringBuilder();
         for (int at = 0; at < outline.length(); at++) {
-            // The outline blanks out comments, which must be ignored, but also text blocks, so a file with a text block
-            // is hashed whole.
+            // The outline blanks out comments, which should be ignored, but also text blocks. So in a file with a text
+            // block, the comments are hashed too.
             code.append(outline.charAt(at) == ' ' && !hasTextBlock ? ' ' : source.charAt(at));
         }
         String withoutImports = code.toString().replaceAll("(?m)^import [\\w .*]++;", "");
