@@ -132,7 +132,7 @@ public final class BusyMember {
         });
     }
 
-    /** Delays the SyncGroup request so that the client's heartbeat thread reads the reply while a record is being processed. */
+    /** Delays the SyncGroup reply so that the client's heartbeat thread reads the reply while a record is being processed. */
     private void endRebalancesDuringARecord() {
         AtomicBoolean awaitsRecord = new AtomicBoolean();
         records.slowDownFirst(() -> {
