@@ -8,7 +8,10 @@ import quorumbook.labs.search.FailedCase;
 public interface SearchListener {
     SearchListener NONE = new SearchListener() {};
 
-    /** The case that failed last time, which is tried first. If it fails again, the trial ends early, so the report must not be graded. */
+    /**
+     * The case that failed last time, which is tried first. If it fails in the same way again, the trial ends early, so the report must not
+     * be graded.
+     */
     default Optional<FailedCase> lastFailure() {
         return Optional.empty();
     }

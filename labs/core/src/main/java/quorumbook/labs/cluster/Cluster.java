@@ -119,7 +119,8 @@ public interface Cluster extends Rival.Running {
      * answered a client's sync. For Kafka, all running brokers are registered, and a partition is writable. Returns at once if the spec
      * says that the servers are stopped at first and none is running.
      *
-     * @throws ClusterException after the timeout; the message has the node, what was awaited, and the last lines of its server log
+     * @throws ClusterException if a node fails or the timeout passes; the message has the node, its failure or what was awaited, and the
+     *     last lines of its server log
      */
     void awaitReady(Duration timeout, Progress progress);
 
