@@ -13,6 +13,7 @@ import quorumbook.labs.worker.TrialOutput;
  * The result of one case of a fault search.
  *
  * @param reached whether all planned faults were injected
+ * @param requests how many requests the workers sent
  * @param failure the case's events up to the expectation that was not met
  * @param check the id of the check that the failure counts against; empty for the search's own check
  * @param error the exception that the scenario threw
