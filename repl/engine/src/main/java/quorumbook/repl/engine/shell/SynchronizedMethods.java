@@ -10,7 +10,10 @@ import javax.lang.model.element.Modifier;
 final class SynchronizedMethods {
     private static final String KEYWORD = "synchronized";
 
-    /** Starts the synchronized block. The lock is the learner's class loader, because that is the only object that workers do not share. */
+    /**
+     * Starts the synchronized block. The lock is the learner's class loader, because all of a worker's methods share that object, and no
+     * other worker does.
+     */
     private static final String ENTER = "{ synchronized (new Object() {}.getClass().getClassLoader()) ";
 
     private SynchronizedMethods() {}

@@ -46,7 +46,10 @@ record RunningCode(SnippetJvm jvm, SessionState state) {
                 .split(" "));
     }
 
-    /** Stops the code of a recompiled file. Files that were loaded with it keep running, as another program may use them. */
+    /**
+     * Stops the earlier code of a file that was just recompiled, but only if {@link SnippetJvm#stopEndsProgram()} is set. Files that were
+     * loaded with the file keep running, as another program may use them.
+     */
     void endEarlierVersionOf(JavaFile file) {
         // A submission that was written for an earlier Quorumbook release may rely on the clients of a replaced class.
         if (!jvm.stopEndsProgram()) {

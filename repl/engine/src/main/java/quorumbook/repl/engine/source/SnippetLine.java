@@ -15,7 +15,10 @@ public record SnippetLine(String source, int index) {
         return source.lines().skip(index).findFirst().orElse("").strip();
     }
 
-    /** Finds the snippet line for a line of a generated class. Empty if several snippets match, as overloads share one class. */
+    /**
+     * Finds the snippet line for a line of a generated class. Overloads share one class, so the result is empty unless exactly one snippet
+     * matches.
+     */
     public static Optional<SnippetLine> find(Stream<SnippetWrapper> wrappers, String className, int line) {
         List<SnippetLine> found = wrappers.filter(
                         wrapper -> (className + "$").startsWith(wrapper.fullClassName() + "$"))

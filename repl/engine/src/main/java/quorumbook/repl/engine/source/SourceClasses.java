@@ -214,7 +214,10 @@ public final class SourceClasses {
         return joined;
     }
 
-    /** Whether the input uses a predefined name, such as {@code zk}, that the script has redeclared. javac would not see that. */
+    /**
+     * Whether the input uses a predefined name, such as {@code zk}, that the script has redeclared. javac would bind the name to the
+     * predefined declaration.
+     */
     private boolean usesRedefinedName(String input) {
         return Stream.concat(shell.variables(), shell.methods())
                 .filter(each ->
