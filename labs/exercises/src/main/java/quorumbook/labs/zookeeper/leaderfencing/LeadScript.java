@@ -97,8 +97,8 @@ final class LeadScript {
         storage.deliverDelayedWrite();
         awaitStepDown(first);
 
-        // Kill the first two candidates before the next phase begins, so that they cannot write in it. Expire the
-        // second candidate's session only afterwards, so that the third candidate cannot lead before that phase.
+        // Kill the first two leaders before the next phase begins, so that they cannot write in it. Expire the second
+        // leader's session only afterwards, so that the remaining candidate cannot lead before that phase.
         first.crash();
         second.get().kill();
         storage.ignore(first, second.get());
