@@ -215,7 +215,10 @@ final class DiagramRows {
         return Optional.of(Mark.note(shape, Lane.LAB, text));
     }
 
-    /** Draws a write, unless it is the program's own, which already appears as a request, or is set-up before the first step. */
+    /**
+     * Draws a change to a znode, unless it is the program's own, which already appears as a request, or is set-up before the first step.
+     * Other writes, such as Kafka's records, are not drawn.
+     */
     private void addWrite(Write write) {
         if (rows.isEmpty()) {
             return;
