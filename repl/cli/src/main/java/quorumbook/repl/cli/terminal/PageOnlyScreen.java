@@ -55,7 +55,10 @@ public final class PageOnlyScreen implements Screen {
         return line;
     }
 
-    /** Waits for a reply from the web page. Returns empty if a background program asks, because the next line is meant for the prompt. */
+    /**
+     * Waits for a reply from the web page. Returns empty if the learner cancels or ends the input. A background program also gets no reply,
+     * because the next line is meant for the prompt.
+     */
     @Override
     public Optional<String> ask(String prompt) {
         commands.setQuestion(Optional.of(prompt));

@@ -7,8 +7,8 @@ import quorumbook.repl.page.look.Columns;
 import quorumbook.repl.page.look.Row;
 
 /**
- * Computes where the screens of a long text begin and end, and reads the keys that scroll it. Any other key exits the pager and is passed
- * on to the prompt.
+ * Computes where the screens of a long text begin and end, and reads the keys that scroll or exit the pager. Any other ordinary key also
+ * exits the pager, and is passed on to the prompt.
  */
 final class Pager {
     private static final Duration KEY_TIMEOUT = Duration.ofMinutes(1);

@@ -33,7 +33,7 @@ final class Terminals {
 
     private Terminals() {}
 
-    /** Empty if standard input or standard output is not a terminal. */
+    /** Empty if standard input or standard output is not a terminal, or if JLine cannot open the terminal. */
     static Optional<Terminal> open(Map<String, String> environment) {
         JLINE.setLevel(Level.OFF);
         try {
