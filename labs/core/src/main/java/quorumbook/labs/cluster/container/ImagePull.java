@@ -16,7 +16,7 @@ import quorumbook.labs.cluster.JvmShutdown;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.text.Texts;
 
-/** One pull of an image. It has no overall timeout, and fails only if it stops making progress. */
+/** One pull of an image. It has no overall timeout, and times out only if it stops making progress. */
 final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
     private static final long POLL_MILLIS = 200;
     private static final long MEGABYTE = 1_000_000;

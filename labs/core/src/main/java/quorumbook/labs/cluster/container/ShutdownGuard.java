@@ -32,7 +32,7 @@ final class ShutdownGuard {
     private ShutdownGuard() {}
 
     /**
-     * Runs the work uninterruptibly, and makes the JVM's shutdown wait for it. Several threads may call this at once.
+     * Runs the work uninterruptibly, and makes the JVM's shutdown wait up to 10 s for it. Several threads may call this at once.
      *
      * @throws ClusterException if the JVM is shutting down
      */
