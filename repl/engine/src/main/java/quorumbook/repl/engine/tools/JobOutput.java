@@ -85,7 +85,10 @@ final class JobOutput implements Output {
         }
     }
 
-    /** Shows an event, such as a program's {@code report}, regardless of the row limit, as lessons tell the learner to wait for it. */
+    /**
+     * Shows an event, such as a program's {@code report}, regardless of the row limit, as lessons tell the learner to wait for it. Repeats
+     * and the {@link #OMITTED_NOTICES} are still suppressed.
+     */
     @Override
     public synchronized void event(String sentence) {
         resetAfterNewInput();
@@ -151,7 +154,10 @@ final class JobOutput implements Output {
         hasHiddenLines = true;
     }
 
-    /** Gives the job new rows after each input. It also forgets recent lines, because a repeated line may be a reaction to the input. */
+    /**
+     * Gives the job new rows after each input. Unless repeats are being suppressed, it also forgets the recent lines, because a repeated
+     * line may be a reaction to the input.
+     */
     private void resetAfterNewInput() {
         if (lastInputCount != screen.inputCount()) {
             lastInputCount = screen.inputCount();
