@@ -60,7 +60,10 @@ final class LockQueue {
                 .substring(path.length() + 1);
     }
 
-    /** Adds a znode that {@code getChildren} lists before {@code other}, which exposes a program that does not sort the children. */
+    /**
+     * Adds a znode, and tries up to {@link #MAX_TRIES} names to get one that {@code getChildren} lists before {@code other}. This exposes a
+     * program that does not sort the children.
+     */
     void addListedBefore(String other, String example) throws Exception {
         String added = add(example);
         for (int tries = 1; tries < MAX_TRIES && names().indexOf(added) > names().indexOf(other); tries++) {
