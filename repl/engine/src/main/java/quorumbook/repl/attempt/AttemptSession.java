@@ -82,7 +82,10 @@ public final class AttemptSession {
         return hasLab() && !hasExercise() && lab().id().equals(PracticeCluster.WELCOME);
     }
 
-    /** True for a drill, where the learner searches servers for clues. Reused servers would have old log lines and transactional ids. */
+    /**
+     * True for a drill in a lesson, where the learner searches servers for clues. Reused servers would have old log lines and transactional
+     * ids.
+     */
     boolean needsNewServers() {
         return isInLesson() && hasLab() && lab() instanceof Drill;
     }
@@ -135,7 +138,10 @@ public final class AttemptSession {
         return lab();
     }
 
-    /** Waits for the cluster and connects the interpreters. They connect only now, since opening a ZooKeeper session uses a zxid. */
+    /**
+     * Waits for the cluster and connects the interpreters. They do not connect before their first use, since opening a ZooKeeper session
+     * uses a zxid.
+     */
     public Attempt attempt() throws InterruptedException {
         lab();
         start();
@@ -374,7 +380,10 @@ public final class AttemptSession {
         listener.inputEnded();
     }
 
-    /** Whether an interactive user has seen the servers settle since the last recorded input. Typos and queries are not recorded. */
+    /**
+     * Whether an interactive user has seen the servers settle since the last recorded input. An input that is not recorded, such as a
+     * mistyped command, does not change the result.
+     */
     public boolean hasClusterSettled() {
         return screen().isAttended()
                 && observation()

@@ -33,7 +33,10 @@ final class BrokerFiles {
                 && BROKER_FILE.matcher(command).find();
     }
 
-    /** Rejects paths from tutorials, such as {@code /tmp/kafka-logs}, with advice. The tool would only report a missing file. */
+    /**
+     * Rejects any path that is neither a broker's file nor an existing file, with advice. Tutorials name folders such as
+     * {@code /tmp/kafka-logs}, for which the tool would only report a missing file.
+     */
     static void refuseMissingFiles(String command) {
         Matcher option = FILES_OPTION.matcher(command);
         if (!command.contains("kafka-dump-log") || !option.find()) {

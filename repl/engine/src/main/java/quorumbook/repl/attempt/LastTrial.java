@@ -23,7 +23,10 @@ record LastTrial(History history, int inputCount, List<String> code) {
     private static final Pattern CHANGES_NOTHING = Pattern.compile(
             "/(predict|await)\\b.*|zk\\h+(get|ls|stat|config)\\b.*|kafka-[\\w.-]+\\h(.*\\h)?(--describe|--list|describe)(\\h.*)?");
 
-    /** Judges the recorded history with the new answers. Empty if the trial must run again, as when more than answers changed. */
+    /**
+     * Judges the recorded history with the new answers. Empty if the trial must run again, as when more than the answers has changed, or a
+     * check does not pass for a reason other than an answer.
+     */
     Optional<Report> withNewAnswers(Lab lab, History currentHistory, List<RecordedInput> typed, List<String> codeNow) {
         List<Event.Predicted> answers = currentHistory.all(Event.Predicted.class).stream()
                 .skip(history.all(Event.Predicted.class).size())

@@ -33,7 +33,10 @@ public final class SessionReplicas {
         return !(session.lab() instanceof Drill);
     }
 
-    /** Reads the replicas of the wanted partitions. Empty if there are no brokers, or if they are not ready yet. */
+    /**
+     * Reads the replicas of the wanted partitions, but of no partition in a drill. Empty if there are no brokers, or if they are not ready
+     * yet.
+     */
     public Optional<ReplicaWatch.PollResult> read(Predicate<PartitionSight> wanted, Duration timeLimit) {
         return session.observation()
                 .flatMap(seen -> watch().map(each -> each.poll(seen, wanted.and(any -> showsRecords()), timeLimit)));
