@@ -152,7 +152,10 @@ record Round(int number, Evidence until, Evidence within) {
                 .orElse(0);
     }
 
-    /** Whether the round lost records with acks=1, and the program ended. A program that is still running may yet report a lost record. */
+    /**
+     * Whether the round lost records with acks=1, and the program ended and was not starved of CPU. A program that is still running may yet
+     * report a lost record.
+     */
     boolean wasEffective() {
         // A program that was starved of CPU may have sent nothing before the fault was over.
         boolean starved = within.events(SENDING).stream()
