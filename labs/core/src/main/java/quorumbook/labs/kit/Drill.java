@@ -23,7 +23,10 @@ public abstract class Drill extends Exercise {
         return true;
     }
 
-    /** The name of the sample solution for one cause: {@code stem} for the first cause, and {@code stem-CAUSE} for the other causes. */
+    /**
+     * The name of a sample answer, right or wrong, for one cause: {@code stem} for the first cause, and {@code stem-CAUSE} for the other
+     * causes.
+     */
     public final String answerName(String stem, String cause) {
         return causes.ids().indexOf(cause) == 0 ? stem : stem + "-" + cause;
     }

@@ -216,7 +216,7 @@ public abstract class Exercise implements Lab {
 
         /**
          * Like {@link #inspect}, for ZooKeeper's tree. For a submission, whose callbacks may still be running, an inspection that does not
-         * pass is repeated while the tree keeps changing.
+         * pass is repeated up to five times while the tree keeps changing.
          */
         public Builder inspectTree(Inspection inspection) {
             procedure = (lab, bench) -> Idle.inspect(bench, lab, () -> bench.historyWith(inspection.inspect(bench)));

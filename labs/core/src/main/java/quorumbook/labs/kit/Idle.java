@@ -33,8 +33,8 @@ public final class Idle {
     }
 
     /**
-     * Runs the inspection, and repeats it while its checks do not pass and the tree is still changing. It repeats only for a submission: at
-     * the prompt, the learner sees that callbacks are still running and checks again.
+     * Runs the inspection, and repeats it up to {@link #MAX_PERIODS} times while its checks do not pass and the tree is still changing. It
+     * repeats only for a submission: at the prompt, the learner sees that callbacks are still running and checks again.
      */
     static History inspect(Bench bench, Lab lab, Callable<History> inspection) throws Exception {
         History history = inspection.call();
