@@ -123,7 +123,7 @@ final class MirrorScenarios {
         expectEveryWatch();
     }
 
-    /** Changes every child, because a watch that the program has lost is noticed only when its znode changes. */
+    /** Changes every child, because a lost watch is noticed only when its znode changes. If FOLLOWS has failed, only adds a child. */
     private void expectEveryWatch() throws Exception {
         if (run.hasFailed(MissedEvents.FOLLOWS)) {
             runAndConverge(() -> tree.putAll("limes"));

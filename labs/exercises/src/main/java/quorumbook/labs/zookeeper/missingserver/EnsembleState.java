@@ -32,7 +32,10 @@ final class EnsembleState {
     static final List<NodeId> SERVERS = List.of(NodeId.zk(1), NodeId.zk(2), NodeId.zk(3));
     static final Note<List<String>> SERVING = Note.words("servers in service", " ");
 
-    /** The voters that a server knows. Not recorded for a server that is down, as that would reveal its configuration to the learner. */
+    /**
+     * The voters that a server knows. Recorded only for a server in service, so that the timeline does not reveal the missing server's
+     * configuration.
+     */
     static final Note<List<String>> VOTERS = Note.words("voters known to ", " ");
 
     static final Note<String> JOINED = Note.text("joined the quorum");
