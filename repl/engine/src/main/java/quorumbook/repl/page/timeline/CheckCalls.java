@@ -39,8 +39,8 @@ final class CheckCalls {
     }
 
     /**
-     * The last call of each method, with long ids shortened. If a call ignored its argument and used a path or topic from the lesson
-     * instead, only that call is listed.
+     * The last call of each method, for at most {@link #MAX_METHODS} methods, with long ids shortened. The failed worker's calls take
+     * precedence. If a call ignored its argument and used a path or topic from the lesson instead, only that call is listed.
      */
     List<String> lines() {
         return calls.stream()

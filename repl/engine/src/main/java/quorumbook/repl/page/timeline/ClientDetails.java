@@ -88,7 +88,7 @@ final class ClientDetails {
                 .map(send -> Map.entry(value, send));
     }
 
-    /** How long the trial waited before it timed out. Empty if the failure is not a timeout. */
+    /** How many seconds the trial waited before it timed out. Empty if the failure is not a timeout, or if the wait rounds to 0 seconds. */
     Optional<Long> secondsWaited() {
         return Waited.timeoutOf(failure)
                 .map(waited -> Math.round(waited.millis() / 1000.0))

@@ -7,7 +7,10 @@ import java.util.Map;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.text.Texts;
 
-/** Merges each series of consecutive acknowledged operations into one timeline entry ({@link Moment}), and renumbers the entries. */
+/**
+ * Merges each series of at least {@link #MIN_MERGED} consecutive acknowledged operations into one timeline entry ({@link Moment}), and
+ * renumbers the entries.
+ */
 final class Folding {
     private static final int MIN_MERGED = 4;
 
