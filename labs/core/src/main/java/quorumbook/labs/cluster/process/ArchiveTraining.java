@@ -57,8 +57,8 @@ final class ArchiveTraining {
         try (Cluster cluster = backend.launch(trainingSpec(software), run, commands, Progress.silent())) {
             cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             if (software == Software.ZOOKEEPER) {
-                // Kill the leader (zk3), so that zk2, which writes the archive, loads the classes of both a follower
-                // and a leader.
+                // Kill zk3, normally the leader, so that zk2, which writes the archive, loads the classes of both a
+                // follower and a leader.
                 cluster.kill(NodeId.zk(3));
                 cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             }

@@ -62,7 +62,10 @@ sealed interface ServerStorage {
         }
     }
 
-    /** The folders of a server that the learner installs. Quorumbook writes nothing there, and a wipe deletes only the server's data. */
+    /**
+     * The folders of a server that the learner installs. Quorumbook creates no initial files there, and a wipe deletes only the server's
+     * data.
+     */
     record LearnerInstalled(HandInstalled spec, NodeId server) implements ServerStorage {
         private static final String ZOOKEEPER_DATA_SUBFOLDER = "version-2";
 
