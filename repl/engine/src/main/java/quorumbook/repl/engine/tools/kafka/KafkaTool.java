@@ -105,7 +105,10 @@ record KafkaTool(String name, String mainClass, String addressOption) {
         return all;
     }
 
-    /** Makes a console consumer exit after 5 s without records (15 s with --max-messages), for runs in which no user can press Ctrl-C. */
+    /**
+     * Makes a console consumer exit after 5 s without records (15 s with --max-messages), unless the arguments have their own --timeout-ms.
+     * This is for runs in which no user can press Ctrl-C.
+     */
     List<String> withIdleTimeout(List<String> arguments) {
         boolean readsForEver = List.of("kafka-console-consumer", "kafka-console-share-consumer")
                         .contains(name)
@@ -120,7 +123,7 @@ record KafkaTool(String name, String mainClass, String addressOption) {
                 .toList();
     }
 
-    /** Whether the tool's arguments include a subcommand, such as {@code describe}. */
+    /** Whether the tool takes a subcommand, such as {@code describe}. */
     private boolean takesSubcommand() {
         return List.of("ClusterTool", "FeatureCommand", "MetadataQuorumCommand", "TransactionsCommand").stream()
                 .anyMatch(mainClass::endsWith);

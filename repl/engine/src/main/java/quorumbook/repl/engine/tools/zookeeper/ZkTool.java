@@ -143,8 +143,9 @@ public final class ZkTool implements AutoCloseable {
     }
 
     /**
-     * Runs one line, given without the word {@code zk}, as zkCli would. Returns 0 on success, {@link #UNANSWERED} if no server answered,
-     * and otherwise 1. An error on standard error counts as a failure, although zkCli itself returns 0 for many such errors.
+     * Runs one line, given without the word {@code zk}, as zkCli would. Returns 0 on success, {@link #UNANSWERED} if a session with the
+     * exercise's servers got no answer, and otherwise 1. An error on standard error counts as a failure, although zkCli itself returns 0
+     * for many such errors.
      *
      * @throws InterruptedException if the thread is interrupted, which is how a command is stopped
      */
