@@ -23,8 +23,8 @@ import quorumbook.labs.cluster.NodeId;
  * <p>The points are divided into shares. A program exercise passes its claims to these methods, and other exercises pass check ids.
  *
  * <p>In the scoring run, a failed case is excused (not counted as a failure) if its failure belongs to a claim that is already decided. A
- * case with an injected fault is also excused if it ends with an exception that has already made a claim fail, unless that is a connection
- * error. A claim holds if no case fails it, and one of its scenarios has more passed than excused cases.
+ * case with a disturbance (a fault or a concurrent change) is also excused if it ends with an exception that has already made a claim fail,
+ * unless that is a connection error. A claim holds if no case fails it, and one of its scenarios has more passed than excused cases.
  */
 public final class PartialCredit {
     final Map<String, Integer> shares = new HashMap<>();
