@@ -11,7 +11,10 @@ final class NearbyActions {
 
     private NearbyActions() {}
 
-    /** Lists the actions outside the timeline entries numbered {@code first} to {@code last}. May return an empty page. */
+    /**
+     * Lists the nearest actions before and after the timeline entries numbered {@code first} to {@code last}, and counts the other actions.
+     * The page is empty if these entries contain all actions.
+     */
     static Page outside(Timeline timeline, int first, int last) {
         List<SummaryRow> actions = Grouping.rows(timeline).stream()
                 .filter(row -> !Ranking.serverActions(row.first()).isEmpty())
