@@ -113,7 +113,10 @@ final class SubmissionFinder {
         }
     }
 
-    /** Drops the exercises that no learner has handed in. Without --exercise, an unreadable archive would count for every exercise. */
+    /**
+     * If the whole course is graded, drops the exercises that no learner has handed in, unless that would leave none. An archive that
+     * cannot be opened may hold any exercise, so without --exercise it would count for all of them.
+     */
     private List<Intake> limitedToExercisesInUse(List<Intake> all) {
         Set<String> inUse = all.stream()
                 .flatMap(intake -> intake.exercises().entrySet().stream()
@@ -139,7 +142,9 @@ final class SubmissionFinder {
         }
     }
 
-    /** Opens the path as a class's submissions. Returns false if it is a single learner's submission. */
+    /**
+     * Opens the path as a class's submissions. Returns false if it is to be treated as a single learner's submission, or cannot be read.
+     */
     private boolean openAsClass(DiskItem given, boolean isOneOfSeveral) {
         try {
             if (given.kind() == Item.Kind.FOLDER) {
@@ -267,7 +272,8 @@ final class SubmissionFinder {
     private void open(Path place, String owner, List<Item> items) {
         String name = owner;
         Path parent = place.getParent();
-        // /submit always writes "submission", so the learner's name is that of the parent folder.
+        // The name that /submit chooses, "submission", identifies no learner, so the learner's name is that of the
+        // parent folder.
         if (name.equalsIgnoreCase("submission") && parent != null && parent.getFileName() != null) {
             name = parent.getFileName().toString();
         }
@@ -309,7 +315,10 @@ final class SubmissionFinder {
         }
     }
 
-    /** Treats a file that begins like a zip as a zip, even without that extension. */
+    /**
+     * Treats a file that begins like a zip as a zip, even without that extension, unless its name shows that it is an answer, a document or
+     * another archive.
+     */
     private Item asSubmission(DiskItem item) {
         if (item.kind() != Item.Kind.FILE
                 || Archives.isArchive(item.name())
