@@ -38,7 +38,10 @@ public final class TypedLines {
         }
     }
 
-    /** Replaces the last line with the command and its input as a here-document, because the grader will not have the input file. */
+    /**
+     * Replaces the last line with the command and its input as a here-document, because the grader will not have the input file. Does
+     * nothing if the result would be too long for one command.
+     */
     public void inlineInput(String command, List<String> input) {
         if (isLastLineRunning && ShellCommand.fits(command, input)) {
             replaceLast(line -> line.withText(ShellCommand.withHereDocument(command, input)));

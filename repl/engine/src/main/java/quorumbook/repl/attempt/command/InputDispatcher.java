@@ -244,7 +244,7 @@ public final class InputDispatcher implements InputRunner {
         return reply.scripts().isPresent() ? runAll(reply.scripts().get()) : reply.turn();
     }
 
-    /** Runs the command if it is allowed here. Every command passes through this method, so no other place checks that. */
+    /** Runs the command if it is allowed here. Every command passes through this method, so this is where a command's scope is enforced. */
     private Reply run(AttemptSession session, Command command, String input) throws Exception {
         Optional<String> refusal = commands.refusal(command);
         if (refusal.isPresent()) {
