@@ -110,7 +110,10 @@ final class CacheScenarios {
         run.charge(PersistentWatches.FOLLOWS, () -> runAndConverge(() -> tree.putAll("eu")));
     }
 
-    /** Stops the cache. Reconnects before and after the stop, because a program may add a watcher at each reconnection. */
+    /**
+     * Stops the cache. A program may add a watcher at each reconnection, so this reconnects after the stop, and also before it unless
+     * {@code RELOADS} has failed.
+     */
     void stop() throws Exception {
         start();
         if (run.hasFailed(PersistentWatches.RELOADS)) {
