@@ -32,7 +32,8 @@ final class ApprovedPage {
     /** Describes the first line in which the run's page differs from the approved page. Empty if they match, or no page is approved. */
     static Optional<String> difference(Answer answer, AnswerRun run) {
         return readApprovedLines(answer).flatMap(approved -> {
-            // An approved page without "called" rows stays valid: the current page is compared without those rows too.
+            // A page that was approved before failures had "called" rows stays valid: the current page is compared
+            // without those rows too.
             boolean hasCalls = approved.stream().anyMatch(line -> line.startsWith(CALL_ROW));
             List<String> currentLines = lines(answer, run).stream()
                     .filter(line -> hasCalls || !line.startsWith(CALL_ROW))

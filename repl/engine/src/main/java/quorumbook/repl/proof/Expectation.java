@@ -61,7 +61,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** An empty attempt. It fails, and only the safety checks pass, which assert that nothing bad has happened. */
+    /** An empty attempt. It fails, and exactly the safety checks pass, which assert that nothing bad has happened. */
     record NoProgress() implements Expectation {
         @Override
         public Optional<String> mismatch(Report report) {

@@ -38,7 +38,10 @@ public record SummaryRow(List<Moment> moments, Importance importance) {
         return moments.stream().flatMap(moment -> moment.markIn(lane).stream()).findFirst();
     }
 
-    /** The moment whose lane states are drawn below the row. For operations it is the first, as later operations overlap later rows. */
+    /**
+     * The number of the moment whose lane states are drawn below the row. For operations it is the first moment, as later operations
+     * overlap later rows.
+     */
     public int lastNumber() {
         return (first().operationCount() > 0 ? first() : moments.get(moments.size() - 1)).number();
     }
