@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.lessons.text.DecodedText;
 
-/** Finds a file's header and reads the rows below it. Rows and columns that are not read are reported. */
+/** Finds a file's header and reads the rows below it. Any other row is reported or rejected, unless it only repeats the header. */
 record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
     /** The magic bytes of .xlsx and .ods files, and of .xls files. Blackboard's ".xls" export is really text, and is read as CSV. */
     private static final Set<String> SPREADSHEET_SIGNATURES = Set.of("504b0304", "d0cf11e0");
@@ -93,7 +93,10 @@ record TableReader<C>(Path file, Layout<C> layout, Consumer<String> remarks) {
                 .filter(header -> !header.columns().isEmpty());
     }
 
-    /** The columns that this row names; empty for a data row, such as an id beside one heading-like word (the role "Student"). */
+    /**
+     * The columns that this row names; empty if the row is not a header. One known word beside an id, such as the role "Student", does not
+     * make a header.
+     */
     private Map<C, Integer> columns(Row row) {
         Map<C, Integer> columns = new HashMap<>();
         for (int i = row.cells().size() - 1; i >= 0; i--) {

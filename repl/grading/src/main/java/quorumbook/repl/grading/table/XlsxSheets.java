@@ -92,7 +92,10 @@ final class XlsxSheets {
         return lacksResult ? "=" + cell.getFormula() : cell.getText();
     }
 
-    /** Formats a number as Excel shows it. A long student id may be stored as 2.021001E6, the id 0031001 as 31001, and 85% as 0.85. */
+    /**
+     * Formats a number without an exponent, and with the leading zeros or the percent sign of its format. A long student id may be stored
+     * as 2.021001E6, the id 0031001 as 31001, and 85% as 0.85.
+     */
     private static String formatNumber(BigDecimal number, String format) {
         if (format.endsWith("%")) {
             return number.movePointRight(2).stripTrailingZeros().toPlainString() + "%";
