@@ -34,16 +34,18 @@ interface Item {
     Kind kind();
 
     /**
-     * The folder's entries, sorted by name. In an archive, two can have the same name.
+     * The folder's entries. On disk they are sorted by name. In an archive, two can have the same name.
      *
      * @throws Refusal if there are too many
+     * @throws IOException if the folder cannot be read
      */
     List<Item> children() throws IOException;
 
     /**
      * The file's bytes.
      *
-     * @throws Refusal if there are more than {@code maxBytes}, or the zip is corrupt
+     * @throws Refusal if there are more than {@code maxBytes}, or the archive is corrupt or does not allow reading the file
+     * @throws IOException if the file cannot be read
      */
     byte[] bytes(int maxBytes) throws IOException;
 

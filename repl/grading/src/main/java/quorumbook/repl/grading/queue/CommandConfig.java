@@ -33,7 +33,9 @@ public record CommandConfig(Map<String, String> settings, List<String> ignored) 
         ignored = List.copyOf(ignored);
     }
 
-    /** @throws IOException if the file cannot be read, is not text, or has no Kafka setting */
+    /**
+     * @throws IOException if the file cannot be read, is not text, has a malformed escape, or has entries of which none is a Kafka setting
+     */
     public static CommandConfig read(Path file) throws IOException {
         Properties all = new Properties();
         try {

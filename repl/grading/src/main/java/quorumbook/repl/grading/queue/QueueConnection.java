@@ -36,7 +36,10 @@ public final class QueueConnection {
         return bootstrap;
     }
 
-    /** The message for a queue that does not answer. It mentions TLS, because a client without TLS gets no specific error. */
+    /**
+     * The message for a queue that does not answer. If no security protocol is set, the message mentions TLS, because a client without TLS
+     * gets no specific error from a broker with TLS.
+     */
     public String unreachableMessage() {
         return "The queue at " + bootstrap + " does not answer."
                 + (settings.containsKey(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
