@@ -121,7 +121,7 @@ final class ScoringSearches {
             return result;
         }
         boolean isUndisturbed = result.trace().plan().isUndisturbed();
-        // All other cases derive from the case without faults, so do not excuse that case for a shortened timeout.
+        // All other cases derive from the undisturbed case, so do not excuse that case for a shortened timeout.
         if (isUndisturbed && result.timedOut() && mode == RunMode.SHORT_TIMEOUTS) {
             return result;
         }

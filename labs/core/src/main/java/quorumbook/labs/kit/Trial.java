@@ -59,7 +59,10 @@ public sealed class Trial permits Case {
 
     public static final Note<End> END = Note.choice(TrialNotes.END.name(), End.class);
 
-    /** The number of requests in the cases without faults, recorded after a search passes. The number of other cases varies by program. */
+    /**
+     * The number of requests in the undisturbed cases, recorded after a search passes. Disturbed cases do not count, because their number
+     * depends on the program.
+     */
     public static final Note<Long> REQUESTS = Note.number("requests in undisturbed cases");
 
     public enum End {
