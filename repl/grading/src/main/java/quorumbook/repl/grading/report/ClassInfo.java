@@ -42,7 +42,7 @@ public record ClassInfo(
         remarks = List.copyOf(remarks);
     }
 
-    /** A copy for the page of one learner or group, without the other names and the remarks. */
+    /** A copy for the page of one learner or group, without the other names, the remarks, the warnings and the imports. */
     public ClassInfo forOneLearner(String learner, String name) {
         return new ClassInfo(order, assigned, Map.of(learner, name), List.of(), assignments, marks);
     }

@@ -92,7 +92,7 @@ public final class Coordinator {
         state.stopping().countDown();
     }
 
-    /** All workers that have sent a message, sorted by name. */
+    /** All workers that have taken part in the run, sorted by name. A worker that only refused the run is not included. */
     public List<WorkerTable.Row> workers() {
         return state.rows();
     }
