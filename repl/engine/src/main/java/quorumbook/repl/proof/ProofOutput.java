@@ -91,7 +91,10 @@ public final class ProofOutput {
                 .build();
     }
 
-    /** 0 if all answers got their declared verdict, 2 if the remaining answers are all inconclusive, else 1. */
+    /**
+     * 1 if a result differs from its declaration or approved page, or has no current recording. Otherwise 2 if a result is inconclusive,
+     * and else 0.
+     */
     public int exitCode() {
         if (count(Status.DIFFERS) + count(Status.STALE) > 0) {
             return 1;
