@@ -112,7 +112,10 @@ public final class WorkerGroup {
         return worker;
     }
 
-    /** Records every processed record. Other reports are recorded only if they changed, since a program may report after every poll. */
+    /**
+     * Records each processed record. Other reports are recorded only if they changed, since a program may report after every poll. Each of
+     * the two kinds is limited to {@link Worker#MAX_REPORTS}.
+     */
     private void receive(Report report) {
         boolean isRecord = report.what().equals(PROCESSED);
         ReportKey key = new ReportKey(report.client(), report.what());
