@@ -89,7 +89,7 @@ final class MasterActions {
         return election.stream().anyMatch(znode -> znode.belongsTo(master));
     }
 
-    /** The walk deletes only the first master's znode, because the lesson does not require a standby to notice such a deletion. */
+    /** The walk deletes only the election's oldest znode, because the lesson does not require a standby to notice such a deletion. */
     private boolean isFirst(Worker master, List<Masters.ElectionZnode> election) {
         return election.stream().limit(1).anyMatch(znode -> znode.belongsTo(master));
     }

@@ -82,8 +82,8 @@ abstract class SchedulerScenario {
     }
 
     /**
-     * Expects that the folders of dead workers are deleted, and that each assignment holds its task's command. Call it only from the second
-     * stage on, and only while a worker is alive, because a master may reassign tasks before it deletes a folder.
+     * Expects that the folders of dead workers are deleted, which the task requires from the second stage on, and that each assignment
+     * holds its task's command. Call it only while a worker is alive, because a master may reassign tasks before it deletes a folder.
      */
     final void expectRecovered() throws Exception {
         if (!run.hasFailed(SchedulerReassign.TASKS_REASSIGNED)) {
