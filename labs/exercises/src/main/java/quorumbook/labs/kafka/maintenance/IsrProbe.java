@@ -34,7 +34,10 @@ record IsrProbe(Bench bench) {
         NO_ANSWER
     }
 
-    /** Samples until the brokers agree, because the learner may have queried any of them. Returns whether all replicas are in sync. */
+    /**
+     * Samples until the brokers agree or {@link #TIMEOUT} passes, because the learner may have queried any broker. Returns whether all
+     * replicas are in sync.
+     */
     boolean observe() throws InterruptedException {
         Status status = Eventually.look(TIMEOUT, this::sample, seen -> seen != Status.CHANGING)
                 .value();
