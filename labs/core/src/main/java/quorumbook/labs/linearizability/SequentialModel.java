@@ -17,7 +17,10 @@ public interface SequentialModel<S, I, O> {
     /** Computes the next state and the result of the call. It must not change the state that it gets. */
     Step<S, O> apply(S state, I input);
 
-    /** The object that a call acts on. Calls with different keys are independent, and checking them separately is much faster. */
+    /**
+     * The object that a call acts on. Calls with different keys act on independent objects, each with its own state. Checking them
+     * separately is much faster.
+     */
     default Object key(I input) {
         return "";
     }
