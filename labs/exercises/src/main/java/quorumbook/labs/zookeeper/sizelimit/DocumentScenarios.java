@@ -13,7 +13,7 @@ import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.probe.SessionProbe;
 
-/** The scenarios for the learner's store and load. Most use small documents, because a server keeps large writes in memory. */
+/** The scenarios for the learner's store and load. They use small documents where they can, as a server keeps large writes in memory. */
 final class DocumentScenarios {
     private static final int LARGEST_BYTES = 3_000_000;
 
