@@ -61,7 +61,10 @@ final class SpareCluster implements AutoCloseable {
         void warm(Cluster cluster) throws Exception;
     }
 
-    /** Starts a spare cluster of that spec in the background, unless there is one already or the machine lacks the memory. */
+    /**
+     * Starts a spare cluster of that spec in the background, unless there is one already, its servers are installed by hand, or the machine
+     * lacks the memory or threads. A spare cluster of another spec is shut down.
+     */
     synchronized void startIfAbsent(ClusterSpec spec, Warming warming) {
         if (has(spec)) {
             return;
