@@ -35,7 +35,10 @@ public final class HandInLines {
 
     private static final Duration MAX_TIME_BEFORE_STOP = Duration.ofSeconds(30);
 
-    /** A tool runs at least this long, because a grader may have to start the tools' JVM, and a consumer has to join its group first. */
+    /**
+     * A stopped tool runs at least this long, because a grader may have to start the tools' JVM, and a consumer has to join its group
+     * first.
+     */
     private static final Duration MIN_TOOL_TIME_BEFORE_STOP = Duration.ofSeconds(15);
 
     private HandInLines() {}

@@ -62,7 +62,7 @@ public final class ProgramEdits {
         return notices;
     }
 
-    /** See {@link TypedScript#leftOutStatements}. */
+    /** See {@link TypedScript#leftOut}. */
     public List<String> typedAndLeftOut(ProgramSource saved) {
         return script.leftOut(saved);
     }

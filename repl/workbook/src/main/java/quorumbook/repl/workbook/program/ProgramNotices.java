@@ -35,7 +35,7 @@ public final class ProgramNotices {
         hasChanged = true;
     }
 
-    /** The errors or warnings that are new since the last call. */
+    /** The first compile error, if the program has changed since the last call and has errors. Otherwise the warnings not yet shown. */
     Page afterTyping() {
         Optional<ProgramSource> saved =
                 program.savedIfReadable().filter(each -> hasChanged || !warnedLines.containsAll(script.leftOut(each)));

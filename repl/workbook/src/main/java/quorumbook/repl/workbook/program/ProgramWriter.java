@@ -21,7 +21,7 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
 /**
- * Writes the changes that typed input causes to a program's file. It reports each change in one line, with the command that undoes it. The
+ * Writes every change that the prompt makes to a program's file. It reports each change in one line, with the command that undoes it. The
  * set-up of a variable is the statements that initialize it.
  */
 record ProgramWriter(

@@ -132,7 +132,10 @@ final class TypedScript {
         }
     }
 
-    /** Whether the input calls a method of the task. False if it has a lambda or an anonymous class, which may not run the call yet. */
+    /**
+     * Whether the input calls a method of the task. False if the input has a lambda, a method reference or an anonymous class, which may
+     * not run the call yet.
+     */
     private boolean callsTask(ParsedInput input) {
         boolean hasCallback = CALLBACK.matcher(input.text()).find();
         return !hasCallback
