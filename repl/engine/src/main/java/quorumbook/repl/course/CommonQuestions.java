@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
-/** Reads the table of common questions in {@code lessons/questions.md}. */
+/** Reads the table of common questions in {@code lessons/questions.md}, which every edition has. */
 public final class CommonQuestions {
     private static final Pattern LESSON = Pattern.compile("]\\(([a-z0-9/-]+)\\.md\\)");
 
