@@ -167,7 +167,7 @@ public final class Gradebook {
         return learners().stream().map(learner -> score(learner).max()).reduce(BigDecimal.ZERO, BigDecimal::max);
     }
 
-    /** All results, sorted by learner and then by exercise. */
+    /** The results for the assigned exercises, sorted by learner and then by exercise. */
     Stream<AttemptResult> results() {
         return learners().stream().flatMap(this::resultsOf);
     }

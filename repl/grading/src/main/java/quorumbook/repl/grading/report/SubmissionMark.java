@@ -38,7 +38,7 @@ public enum SubmissionMark {
         return meaning;
     }
 
-    /** Whether a teacher who reads the submission is likely to change its points. */
+    /** Whether a teacher who reads the submission may well change its points. */
     public boolean callsForReview() {
         return switch (this) {
             case LOST_PASS,

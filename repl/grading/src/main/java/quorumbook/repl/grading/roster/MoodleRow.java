@@ -40,7 +40,10 @@ public record MoodleRow(Student cells, Instant savedAt, Arrival submittedAt, Arr
         return isAfter && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
     }
 
-    /** The student's own due time: the end of an extension (the last part of the status text), or else the date in the due date column. */
+    /**
+     * The student's own due time: the end of an extension (the last part of the status text), or else the date of a Moodle override, from
+     * the due date column.
+     */
     public Arrival ownDue() {
         String status = cells.cell(Column.STATUS);
         Arrival extension = Student.time(status.substring(status.lastIndexOf(": ") + 1));
