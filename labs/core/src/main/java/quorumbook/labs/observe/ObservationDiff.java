@@ -22,7 +22,7 @@ final class ObservationDiff {
         if (then.condition() != now.condition() && now.condition() == Condition.DIED) {
             return Optional.of(Texts.of("{0} died", now.node()));
         }
-        // A server that is not running was stopped or paused by the user, who needs no message about that.
+        // A deliberate stop or pause needs no message. Report only the role changes of running servers.
         boolean running = now.condition() == Condition.RUNNING || now.condition() == Condition.ISOLATED;
         return then.role() == now.role() || !running
                 ? Optional.empty()
