@@ -21,7 +21,8 @@ import quorumbook.repl.grading.rubric.Total;
 
 /**
  * Writes the file for Canvas's gradebook import ({@code lib/gradebook_importer.rb}), which requires these first columns in this order.
- * Canvas finds a student by ID, SIS id or login, and otherwise takes the first student of that name. So every row must have an id.
+ * Canvas finds a student by ID, else by SIS id, else by login, and otherwise takes the first student of that name. So every row must have
+ * an id.
  */
 final class CanvasCsv implements GradebookFormat {
     private static final List<String> STUDENT = List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
