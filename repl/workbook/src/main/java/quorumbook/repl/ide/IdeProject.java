@@ -48,7 +48,9 @@ public record IdeProject(Path folder) {
         return Files.exists(folder.resolve("pom.xml")) && !exists() && !Files.exists(folder.resolve(WORKBOOK));
     }
 
-    /** A file in {@code .quorumbook}, the only folder whose files are overwritten. They hold paths and addresses of this machine. */
+    /**
+     * A file in {@code .quorumbook}, the only folder whose files are ever replaced whole. They hold paths and addresses of this machine.
+     */
     Path managedFile(String name) {
         return folder.resolve(".quorumbook").resolve(name);
     }

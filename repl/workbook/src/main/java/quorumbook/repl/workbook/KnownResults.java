@@ -39,7 +39,10 @@ final class KnownResults {
         }
     }
 
-    /** If a check has reported a wrong prediction, marks as known the results of all answered questions that cannot be answered again. */
+    /**
+     * If a check has reported a wrong prediction for a question that cannot be answered again, marks as known the results of all such
+     * questions that were answered.
+     */
     static void afterCheck(Attempt attempt, Report report) {
         List<Event> evidence = report.judged().stream()
                 .flatMap(judged -> report.evidence(judged).stream())

@@ -38,7 +38,10 @@ final class LessonAutosave {
         savedInputs = 0;
     }
 
-    /** Saves the inputs with {@code line}, which states the last verdict. After a restart they may be handed in without a restore. */
+    /**
+     * Saves the inputs with {@code line}, which states the last verdict, because after a restart they may be handed in without a restore.
+     * Does nothing if the exercise is solved, has a program or files, or has no saved inputs.
+     */
     void saveVerdict(String line) {
         if (!lesson.isSolved()
                 && lesson.program().isEmpty()
