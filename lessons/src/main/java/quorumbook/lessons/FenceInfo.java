@@ -42,7 +42,10 @@ final class FenceInfo {
         return fence.info().replaceFirst("\\S+\\s*", "");
     }
 
-    /** Converts the piece to a block. Empty for plain text, for code that is only shown, and for a fence that is not recognized. */
+    /**
+     * Converts the piece to a block. Empty for plain text, for code that is only shown, and for a fence that is not understood. Also empty
+     * for a quiz question, an ungraded prediction and an answer note, which are parsed elsewhere.
+     */
     static Optional<Block> block(LessonFile.Piece piece) {
         return piece instanceof LessonFile.Fence fence ? block(fence) : Optional.empty();
     }

@@ -54,7 +54,7 @@ public final class Tree extends Exercise {
                 .part("values-are-exact", TreeChecks.values(PEARS, "$pearcount")::passes));
     }
 
-    /** Skips the value of a missing leaf, because that mistake has already failed the check of the tree's shape. */
+    /** Skips the value of one missing leaf, as that mistake has already failed the check of the tree's shape. Fails if both are missing. */
     private static Verdict valuesOfExistingZnodes(Evidence evidence) {
         Predicate<String> exists =
                 path -> evidence.tree().find(evidence.given().fill(path)).isPresent();
