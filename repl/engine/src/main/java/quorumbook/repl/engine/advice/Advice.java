@@ -54,7 +54,9 @@ public final class Advice {
                         .orElse(""));
     }
 
-    /** Drops follow-up errors. After a syntax error, only that error or the unbalanced brace that caused it remains. */
+    /**
+     * If the first error is a syntax error, returns only that error or the unbalanced brace that caused it. Otherwise returns all problems.
+     */
     public static List<CompileProblem> withoutFollowUps(List<CompileProblem> problems, String source) {
         return problems.stream()
                 .filter(CompileProblem::isError)
