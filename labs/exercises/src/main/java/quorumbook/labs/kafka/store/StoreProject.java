@@ -150,7 +150,10 @@ final class StoreProject {
         return "r" + UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /** Returns the argument if it has only letters and digits. A record that the program cannot parse would stay in its log. */
+    /**
+     * Returns the argument if it has only letters and digits. The lessons promise such keys and values, and a record that the program
+     * cannot parse would stay in its log.
+     */
     private static String keyOrValueArgument(List<String> arguments, int index) {
         RunningSystem.require(
                 arguments.get(index).matches("[A-Za-z0-9]+"),

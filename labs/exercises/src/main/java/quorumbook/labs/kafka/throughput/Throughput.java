@@ -207,8 +207,9 @@ public final class Throughput extends Exercise {
     }
 
     /**
-     * The goal is the geometric mean of the default and the reference producer's throughput. The learner's median run must reach it, but
-     * the check fails only if all of the learner's runs are below it.
+     * The goal is the geometric mean of the default and the reference producer's throughput. The check passes if the learner's median run
+     * reaches the goal, and fails only if all of the learner's runs are below the goal. A machine on which the two baselines are close has
+     * a separate rule.
      */
     private static Verdict judgeThroughput(Evidence evidence) {
         Evidence phase = evidence.phase(FULL_SPEED);
