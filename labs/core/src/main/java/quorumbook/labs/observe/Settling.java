@@ -10,8 +10,9 @@ import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 
 /**
- * Determines whether a cluster has settled, which means that no election is in progress. If a majority runs, one server leads and the
- * others follow; otherwise no server serves clients. Nodes that are paused, isolated or down are ignored.
+ * Determines whether a cluster has settled. If a majority of ZooKeeper's voters runs, one server leads and the others follow; otherwise no
+ * server serves clients. If Kafka nodes run, all of them answer, and one is the active controller. Nodes that are paused, isolated or down
+ * are ignored.
  */
 public final class Settling {
     private Settling() {}

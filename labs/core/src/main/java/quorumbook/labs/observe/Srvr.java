@@ -21,7 +21,10 @@ public record Srvr(Role role, Optional<Zxid> lastZxid, Optional<Integer> nodeCou
             "standalone", Role.STANDALONE,
             "read-only", Role.LOOKING);
 
-    /** Parses the reply. If it names no known mode, the role is {@link Role#SILENT}. */
+    /**
+     * Parses the reply. A server that says it is not serving is {@link Role#LOOKING}. Any other reply without a known mode gives
+     * {@link Role#SILENT}.
+     */
     public static Srvr parse(String answer) {
         if (answer.contains(NOT_SERVING)) {
             return new Srvr(Role.LOOKING, Optional.empty(), Optional.empty());
