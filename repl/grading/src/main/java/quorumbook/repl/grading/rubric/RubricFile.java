@@ -110,7 +110,10 @@ final class RubricFile {
         return keys.containsKey("points") ? keys.get("points").number(BigDecimal.ZERO, MAX_POINTS) : fallback;
     }
 
-    /** Parses the entry of one check. {@code fallback} supplies the values for keys that the entry does not have. */
+    /**
+     * Parses the entry of one check. The entry's missing values come from {@code fallback}, except in a mapping: there the default cap is
+     * 0, and a check that is not a safety check has one share by default.
+     */
     private static ExerciseRubric.Share share(YamlValue value, ExerciseRubric.Share fallback) {
         if (value.isScalar()) {
             return new ExerciseRubric.Share(

@@ -34,7 +34,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
 
     /**
      * Whether the teacher must review the points. Either something could not be judged, or the learner earned points although the other
-     * checks were not judged through the learner's own fault.
+     * checks were not judged through the learner's own fault. Points that the teacher has overridden never need a review.
      */
     public boolean needsReview() {
         if (is(Adjustment.Flag.OVERRIDDEN)) {

@@ -224,7 +224,10 @@ public final class Grading {
         }
     }
 
-    /** Stores the run, or an unknown result if its evidence is too large to write. One submission must not stop the whole class. */
+    /**
+     * Stores the run. If that throws an unchecked exception or an error, as it may when the evidence is too large, stores an unknown result
+     * instead. One submission must not stop the whole class.
+     */
     private AttemptResult storeOrReplace(GradingTask task, GradedRun graded) throws IOException {
         try {
             store.store(task, graded);

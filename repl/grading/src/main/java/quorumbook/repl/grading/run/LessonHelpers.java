@@ -67,7 +67,10 @@ record LessonHelpers(CourseContent content, LessonId exercise, Map<String, Strin
                 || (path.endsWith("*") && ClassLoader.getSystemResource(path.replace("*", name + ".class")) != null);
     }
 
-    /** Whether the learner must write this method. If the exercise lists no required methods, all names in its starter code count. */
+    /**
+     * Whether the learner must write this method. If the exercise lists no required methods, all names that its starter code declares
+     * count.
+     */
     private boolean isAskedFor(String name) {
         List<String> required = RequiredMethods.of(content.lab(exercise).orElseThrow());
         return required.isEmpty()

@@ -63,8 +63,8 @@ public record ReceiptResultStore(
 
     /**
      * Whether the submission itself causes the unknown verdict, for example by stopping all servers. This is assumed if two runs of
-     * {@code grade} give exactly the same reasons, and no reason is an overloaded machine. Reasons are stored only as English text, so this
-     * looks for "busy", the word that all built-in checks use for overload.
+     * {@code grade} give exactly the same reasons, no reason is an overloaded machine, and the exercise does not compare timings. Reasons
+     * are stored only as English text, so this looks for "busy", the word that all built-in checks use for overload.
      */
     private boolean isPermanentlyUnknown(AttemptKey attemptKey, GradingTask gradingTask) {
         List<List<String>> reasons = store.attemptsAt(attemptKey).stream()
