@@ -10,7 +10,8 @@ import quorumbook.repl.grading.term.Term;
 /**
  * The rules that turn results into points.
  *
- * @param bestVersion chooses and scores the version that counts, given the learner's latest result from each source of submissions
+ * @param bestVersion chooses and scores the version that counts, given the latest result of each of a learner's workbooks (several if the
+ *     teacher has merged them in the classroom)
  */
 public record Scoring(Rubric rubric, Term term, Function<List<AttemptResult>, Scored> bestVersion) {
     /** Scores by the rubric alone, without late rules. */

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.roster.Student;
  */
 record Authorship(
         Import source, Submitted upload, String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {
-    /** For an upload whose author has no row in a worksheet, so that there is no draft status or submission time. */
+    /** For an upload about which no worksheet gives a draft status or a submission time. */
     static Authorship of(Import source, Submitted upload, String key, Optional<Student> student) {
         return new Authorship(source, upload, key, student, false, List.of());
     }

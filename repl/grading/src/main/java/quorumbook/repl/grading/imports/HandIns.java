@@ -139,7 +139,8 @@ public final class HandIns {
     /**
      * The version that counts, with its points after the late penalty.
      *
-     * @param latest the learner's latest result in one exercise, from each source of submissions
+     * @param latest the latest result in one exercise, for each of a learner's workbooks (several if the teacher has merged them in the
+     *     classroom)
      */
     public Scored best(List<AttemptResult> latest, Rubric rubric, Verdicts verdicts) {
         List<Scored> all = latest.stream()

@@ -205,7 +205,7 @@ public final class Imports {
         return participants.isEmpty() || others.isEmpty() || !Collections.disjoint(participants, others);
     }
 
-    /** Moodle's participant numbers in the import's latest worksheet. */
+    /** Moodle's participant numbers in the worksheet that was last imported with this import. */
     public Set<String> participants(Import source) {
         return source.worksheets().stream()
                 .limit(1)
