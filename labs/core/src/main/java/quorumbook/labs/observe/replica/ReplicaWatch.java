@@ -83,7 +83,8 @@ public final class ReplicaWatch {
     }
 
     /**
-     * Queries the brokers, and reads the files of the wanted partitions that have changed or were read too long ago.
+     * Queries the brokers, and reads the files of the wanted partitions that have changed or were read too long ago. Only the first
+     * {@link #MAX_PARTITIONS} wanted partitions are considered.
      *
      * @param budget after this time no further partition is read; the next poll begins with the remaining partitions
      */
@@ -206,7 +207,7 @@ public final class ReplicaWatch {
         return Optional.of(partition.logs.grid(observed, cluster::condition));
     }
 
-    /** The truncations that were detected, oldest first. */
+    /** The last 100 truncations that were detected, oldest first. */
     public List<Discard> discards() {
         return List.copyOf(discards);
     }
