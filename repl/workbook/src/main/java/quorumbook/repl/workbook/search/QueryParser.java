@@ -85,7 +85,10 @@ final class QueryParser {
                 : Stream.of(wholeWord);
     }
 
-    /** Splits text without spaces, such as Chinese, into the longest pieces found in the lessons. One character is too unspecific. */
+    /**
+     * Splits text without spaces, such as Chinese, into the longest pieces found in the lessons. A single character is too unspecific, so
+     * it is dropped. If no piece remains, the whole text is the term.
+     */
     private Stream<Term> splitUnspacedText(String text) {
         List<Term> pieces = new ArrayList<>();
         int start = 0;

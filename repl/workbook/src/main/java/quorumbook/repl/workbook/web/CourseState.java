@@ -60,7 +60,10 @@ public record CourseState(
                 workbook.classroom().isInClass());
     }
 
-    /** Suggests the check instead of {@code /web} or {@code /edit}, because the page already shows the failure and the editor. */
+    /**
+     * Suggests the check instead of {@code /web}, and instead of {@code /edit} once the learner has written code or run a check. The page
+     * already shows the failure and the editor.
+     */
     private static String suggestionForPage(String offered, OpenLesson lesson) {
         boolean hasBegun = lesson.session().lastResult().isPresent()
                 || lesson.program().filter(LearnerProgram::hasOwnCode).isPresent();

@@ -10,7 +10,10 @@ import quorumbook.labs.observe.replica.LogGrid;
 /** The Kafka records that the live page draws, by partition. {@code followed} is the partition shown by default, and may be empty. */
 record DrawnLogs(Map<String, LogGrid> grids, Map<String, Instant> changedAt, String followed) {
     static final DrawnLogs NONE = new DrawnLogs(Map.of(), Map.of(), "");
-    /** The view stays on a partition that has changed within this time, so that it does not jump between busy partitions. */
+    /**
+     * The view stays on a partition that has changed within this time, so that it does not jump between busy partitions. Only a partition
+     * whose replicas differ can take the view earlier.
+     */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
     /**
      * A change counts as this much newer if the partition's replicas differ. A restarted broker changes many partitions, and a partition

@@ -115,7 +115,10 @@ final class PagePrompt {
         return result;
     }
 
-    /** Whether a failed input stays in the input field. Java that threw and multiple inputs do not, as their effects would repeat. */
+    /**
+     * Whether a failed input stays in the input field. Java or multiple inputs that were recorded for the attempt do not, as their effects
+     * would repeat. Neither does a check or a stopped input.
+     */
     private boolean isWorthCorrecting(String text, boolean wasSaved) {
         boolean isOneCommand =
                 Language.of(text) != Language.JAVA && conversation.inputs(text).size() == 1;
@@ -141,7 +144,9 @@ final class PagePrompt {
         }
     }
 
-    /** After the page's editor has saved the program, makes the check the suggested next input, as the terminal's editor does. */
+    /**
+     * After the page's editor has saved the program, replaces a suggestion of {@code /edit} by the check, as the terminal's editor does.
+     */
     void programSaved() throws InterruptedException {
         Optional<CourseState> unused = ifIdle(idle -> {
             if (workbook.lesson().offer().take("/edit")) {

@@ -43,7 +43,10 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
         transcript.add(lines(withoutLessonText(page.parts())));
     }
 
-    /** Removes the lesson's text from the output, because the page shows the lesson and the program in separate panels. */
+    /**
+     * Removes the lesson's text from the output, unless {@code /task} asked for it. The page shows the lesson and the program in separate
+     * panels.
+     */
     private List<Part> withoutLessonText(List<Part> parts) {
         boolean hasLessonText = parts.stream().anyMatch(Part.Markdown.class::isInstance)
                 && parts.containsAll(workbook.lesson().reading().page().parts());

@@ -25,7 +25,7 @@ final class WorkbookMonitor implements CheckListener, AutoCloseable {
     private static final Duration MAX_GAP = Duration.ofSeconds(1);
     /** Below {@link #MAX_GAP}, because a replica truncates its log right after an event that slows a poll, such as a broker's start. */
     private static final Duration MAX_PARTITIONS_GAP = Duration.ofMillis(300);
-    /** After a slow poll, the pause is this many times the poll's duration, which limits its use of the CPU. */
+    /** After a slow poll, the pause is this many times the poll's duration, up to a maximum. That limits the poll's use of the CPU. */
     private static final int BACKOFF = 3;
 
     private final Workbook workbook;

@@ -30,7 +30,7 @@ final class ZooKeeperFilePoller {
     private final Recording recording;
     private final Instant since;
     private final Map<NodeId, ServerLogReader> logs = new LinkedHashMap<>();
-    /** The observation of the leader that the drawn tree fully reflects. While the leader's state equals it, no files are read. */
+    /** The observation of the leader that the drawn tree fully reflects. While the leader's state equals it, the tree is not read again. */
     private Optional<ServerSight> fullyReadLeaderState = Optional.empty();
 
     private Optional<StoredTree> lastRead = Optional.empty();
