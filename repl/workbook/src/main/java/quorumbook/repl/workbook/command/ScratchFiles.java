@@ -78,7 +78,10 @@ final class ScratchFiles {
                 () -> removeWhatRan(workbook, file, succeeded));
     }
 
-    /** Removes the inputs that have run, including Java that threw. A command that failed stays, so that it can be corrected. */
+    /**
+     * Removes the inputs that have run, including Java that threw. Definitions stay. A command that failed stays too, so that it can be
+     * corrected.
+     */
     private void removeWhatRan(Workbook workbook, Path file, Set<String> succeeded)
             throws IOException, InterruptedException {
         List<String> definitions = workbook.definitions();

@@ -111,7 +111,10 @@ final class TryRun implements Reply.Scripts {
         return englishSteps.get(step).lines();
     }
 
-    /** Removes the last run's jobs, threads and data. Mutes the screen, so that the jobs' final output does not appear in this run. */
+    /**
+     * Removes the last run's jobs, threads and data. Mutes the screen, so that the jobs' final output and the events of that run's watches
+     * do not appear in this run.
+     */
     private void cleanUp() throws InterruptedException {
         Interpreters interpreters = session.interpreters();
         screen.mute(Texts.of("removing what the last run has left"));

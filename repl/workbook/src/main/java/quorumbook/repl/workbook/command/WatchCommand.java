@@ -107,7 +107,10 @@ final class WatchCommand implements CommandHandler<Workbook> {
             return Optional.of(latestText + "\n" + check + "\n");
         }
 
-        /** Whether the file compiles. Shows errors without resetting the attempt, because an IDE also autosaves unfinished code. */
+        /**
+         * Whether the file compiles. Shows errors without resetting the attempt, because an IDE also autosaves unfinished code. In an
+         * exercise without a program, a script is not compiled here, and counts as compiling.
+         */
         private boolean compiles() throws InterruptedException {
             if (workbook.openProgram().isPresent()) {
                 List<CompileProblem> errors = OpenCommand.errors(workbook, file, latestText);
