@@ -119,8 +119,8 @@ public final class RetryingGrader implements AutoCloseable {
     private RunResult run(GradingTask task, Runner.Servers servers) throws InterruptedException {
         Runner current = runner();
         if (servers == Runner.Servers.NEW) {
-            // Wait until servers can start, or a short outage would use up both tries of many submissions. The run
-            // reports a longer outage.
+            // Wait up to OUTAGE_TIMEOUT until servers can start, or a short outage would use up both tries of many
+            // submissions. The run reports a longer outage.
             Eventually.look(OUTAGE_TIMEOUT, OUTAGE_POLL, current::canStartServers, Boolean::booleanValue);
         }
         return current.run(task, servers);

@@ -292,7 +292,10 @@ public final class SubmissionRunner implements Runner {
         return logs;
     }
 
-    /** The node's log since the attempt began. In an inconclusive run, a read error is not thrown, as it would hide the first failure. */
+    /**
+     * The end of the node's log since the attempt began, at most {@link #LOG_LINES} lines. In an inconclusive run, a read error is not
+     * thrown, as it would hide the first failure.
+     */
     private static List<String> log(Attempt attempt, NodeId node, boolean inconclusive) {
         try {
             return ServerLog.since(attempt.bench().begun(), attempt.cluster().serverLog(node, LOG_LINES));
