@@ -22,7 +22,8 @@ import quorumbook.repl.grading.term.Assignment;
  * @param remarks the remarks of the class report, without those about marks to check again, which the report lists separately
  * @param marks the flags that suggest a review of a submission, by the id of the attempt
  * @param uncounted work that does not count, by the id of the result that it could replace
- * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark
+ * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark, or its time is
+ *     ambiguous
  */
 public record ClassScores(
         GradeClass gradeClass,
