@@ -35,7 +35,7 @@ public record PartitionProbe(Bench bench, String topic) {
     /**
      * The partition's current state, or empty if there is no such topic.
      *
-     * @throws ClusterException if no broker runs, or if the running brokers still disagree after 45 s
+     * @throws ClusterException if no broker runs, or if the running brokers have not all answered and agreed within 45 s
      */
     public Optional<Event.PartitionSeen> current() throws InterruptedException {
         return poll("look the same on all running brokers", any -> true);

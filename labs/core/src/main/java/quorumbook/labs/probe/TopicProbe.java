@@ -95,8 +95,9 @@ public final class TopicProbe {
     }
 
     /**
-     * Whether the partition count that a broker reported differs from the controller's. Sends a validate-only request for one more
-     * partition, which the controller rejects if the topic already has that many partitions or does not exist.
+     * Whether the controller has more partitions than a broker reported, or no longer has a topic that the broker reported. Sends a
+     * validate-only request for one more partition, which the controller rejects if the topic already has that many partitions or does not
+     * exist.
      */
     private static boolean isOutdated(Admin admin, Event.TopicSeen observedTopic)
             throws ExecutionException, InterruptedException {
