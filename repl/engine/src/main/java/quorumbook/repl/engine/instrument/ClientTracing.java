@@ -7,7 +7,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import quorumbook.agent.worker.ClientTrace;
 
-/** Makes the learner's classes create Kafka clients that record their calls, and report each sleep to {@link ClientTrace}. */
+/**
+ * Makes the learner's classes create Kafka clients that record their calls, and report the duration of each {@code Thread.sleep(long)} to
+ * {@link ClientTrace}.
+ */
 final class ClientTracing extends ClassVisitor {
     /** The traced subclass of each client class. Both classes are given as strings, so that Kafka's classes are not loaded here. */
     private static final Map<String, String> TRACED_SUBCLASSES = Map.of(
