@@ -207,7 +207,7 @@ public record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAtt
                 failingCase(scored.result(), receipt));
     }
 
-    /** Lists each check's points. Empty for a result without partial credit, so that feedback released earlier stays the same. */
+    /** Lists each check's points for a failed result. Empty without partial credit, so that feedback released earlier stays the same. */
     private static List<Sentence> pointsOfChecks(Scored scored) {
         if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
             return List.of();

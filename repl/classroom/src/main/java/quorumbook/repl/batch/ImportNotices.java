@@ -84,7 +84,10 @@ record ImportNotices(GradeClass gradeClass, List<String> exercises) {
                         earlier.number()));
     }
 
-    /** Warns of a folder that was given for a second assignment. The first import stays, since one folder may hold the whole term. */
+    /**
+     * Warns of a folder that was given for a second assignment, if its first assignment has another folder too. The first import stays,
+     * since one folder may hold the whole term.
+     */
     private Optional<String> folderGivenTwiceNotice(Import earlier) {
         Scopes scopes = gradeClass.work().scopes();
         List<Import> folders = scopes.imports().active().stream()
