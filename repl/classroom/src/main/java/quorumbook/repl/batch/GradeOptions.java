@@ -11,7 +11,7 @@ public interface GradeOptions {
     /** @throws IllegalArgumentException for a mistake in a file */
     GradeRequest request(CourseContent content);
 
-    /** The paths that the options give for the term's file of due dates, the rubric, the roster and Moodle's worksheets. */
+    /** The paths of the term's file of due dates, the rubric, the roster and Moodle's worksheets, for those that this run uses. */
     List<Path> files(Term term);
 
     /**
