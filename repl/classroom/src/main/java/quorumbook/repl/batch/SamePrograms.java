@@ -24,10 +24,10 @@ import quorumbook.repl.input.JavaScanner;
 
 /** Finds submissions to one exercise that are the same as each other, or as a published answer. It works on tokens, so they need not compile. */
 final class SamePrograms {
-    /** The least code of the learner's own for a match: about five lines. Shorter programs are often the same by chance. */
+    /** The least code of the learner's own that is enough for a match: about five lines. Shorter programs are often the same by chance. */
     private static final int MIN_OWN_TOKENS = 60;
 
-    /** A shorter program is compared only if it has this many identifiers that are not from the lesson. These must then match too. */
+    /** A shorter program is still compared if it has this many identifiers that are not from the lesson. These must then match too. */
     private static final int MIN_OWN_NAMES = 3;
 
     /** This many consecutive words of a published comment do not appear in a submission by chance. */

@@ -38,7 +38,10 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
         });
     }
 
-    /** Reports a failed submission that lacks the line with its seed. Skips a program not written by /submit, which has its own note. */
+    /**
+     * Reports a failed submission that lacks the line with its seed, if the exercise needs that seed. Work that passes with other values
+     * has lost nothing. Skips a program not written by /submit, which has its own note.
+     */
     static Optional<VerdictReview> ofMissingSeed(AttemptResult result, String text, CourseContent content) {
         LessonId exercise = LessonId.of(result.exercise());
         Lab lab = content.lab(exercise).orElseThrow();
