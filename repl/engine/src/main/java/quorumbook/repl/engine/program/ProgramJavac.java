@@ -297,8 +297,8 @@ public final class ProgramJavac {
     }
 
     /**
-     * Whether the part is a private field or prepares the predefined client {@code zk}. Such a part must run even if the methods that the
-     * check calls are static, and so never create the instance.
+     * Whether the part is an instance field that can only be a member, such as a private field, or prepares a predefined client such as
+     * {@code zk}. Such a part must run even if the methods that the check calls are static, and so never create the instance.
      */
     private boolean runsInEveryWorker(Part part) {
         boolean isOwnField = part.input().isVariable() && !part.isHelper() && TrialLines.isAlwaysAMember(part.input());
