@@ -26,7 +26,8 @@ record WorkPlan(GradeClass gradeClass, Store store) {
      * is still valid is skipped later. Judged submissions of earlier commands are normally not listed, so a change of options, such as a
      * missing {@code --trust}, does not cause them to be judged again.
      *
-     * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission states its own seed.
+     * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission answers questions about the
+     *     values of another seed.
      */
     List<GradingTask> tasks(long seed, boolean rejudges) throws IOException {
         GradeRequest request = gradeClass.request();
