@@ -68,7 +68,7 @@ public final class Extractor {
             new Area(
                     "graded-page",
                     REPL
-                            + "grading/(report/(ExercisePart|Standing|UntrustedText)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|MarkedWork|Basis)|imports/(HandIns|Problem))\\.java|"
+                            + "grading/(report/(ExercisePart|Standing|UntrustedText)|run/(LimitNotes|BareProgram|Disagreement)|result/AttemptResult|rubric/(Scored?|Formula|ExtendedResult)|term/(Deadlines|MarkedWork|MarkedWorkSnapshot)|imports/(HandIns|Problem))\\.java|"
                             + JTE + "report/.*"),
             new Area(
                     "servers",
