@@ -17,7 +17,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.GivenValues;
 import quorumbook.repl.input.Language;
 
 /** Types an answer as a person might. A seed decides which detours come before which line. */
@@ -96,7 +96,7 @@ final class Detours {
             return line.replaceFirst("\\$" + name.orElseThrow() + "\\b", Matcher.quoteReplacement("${copied}"));
         }
         return takes("literal value", line.contains("$"))
-                ? Submission.withGivenValues(line, session.given().values())
+                ? GivenValues.expand(line, session.given().values())
                 : line;
     }
 

@@ -20,6 +20,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.Measurements;
 import quorumbook.repl.attempt.command.SearchFeedback;
@@ -218,7 +219,7 @@ final class CheckCli implements Callable<Integer> {
                 CheckResults.write(report, pageToWrite, target);
             }
         } catch (IOException e) {
-            throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, Submission.describeFailure(e)));
+            throw Usage.wrong(spec, Message.of("Cannot write {0} ({1}).", target, LearnerFiles.describeFailure(e)));
         }
     }
 
@@ -242,7 +243,7 @@ final class CheckCli implements Callable<Integer> {
                             "{0}\n",
                             Message.of(
                                     "Cannot write {0} ({1}).",
-                                    journal.resolveSibling(""), Submission.describeFailure(e))));
+                                    journal.resolveSibling(""), LearnerFiles.describeFailure(e))));
         }
     }
 

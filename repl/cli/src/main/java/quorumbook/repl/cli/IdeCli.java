@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
@@ -51,7 +51,7 @@ final class IdeCli implements Callable<Integer> {
                     content.translator()
                             .text(Message.of(
                                     "Cannot write {0} ({1}). Name another folder.",
-                                    folder, Submission.describeFailure(e))));
+                                    folder, LearnerFiles.describeFailure(e))));
         }
     }
 

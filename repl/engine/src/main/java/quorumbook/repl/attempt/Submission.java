@@ -1,21 +1,12 @@
 package quorumbook.repl.attempt;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.Lab;
 import quorumbook.labs.kit.Drill;
-import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.file.MarkerLine;
@@ -98,37 +89,5 @@ public final class Submission {
     public static String checkCommand(LessonId exercise, Path file) {
         String name = file.toString();
         return "quorumbook check " + exercise + " " + (name.contains(" ") ? '"' + name + '"' : name);
-    }
-
-    /** Writes or overwrites the file, and creates its parent folders. */
-    public static void write(Path file, String text) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null) {
-            Files.createDirectories(folder);
-        }
-        Files.writeString(file, text, StandardCharsets.UTF_8);
-    }
-
-    /** A readable reason for the failure. The JDK's messages mostly contain only the file's name. */
-    public static String describeFailure(IOException e) {
-        if (e instanceof AccessDeniedException) {
-            return "you may not write there";
-        }
-        return e instanceof FileAlreadyExistsException
-                ? Texts.of("{0} is a file, where a folder should be", e.getMessage())
-                : String.valueOf(e.getMessage());
-    }
-
-    /** A {@code zk} or {@code kafka-} line with each {@code $name} and {@code ${name}} replaced by the given value. */
-    public static String withGivenValues(String line, Map<String, String> given) {
-        String expanded = line;
-        List<String> longestFirst = given.keySet().stream()
-                .sorted(Comparator.comparing(String::length).reversed())
-                .toList();
-        for (String name : longestFirst) {
-            expanded = expanded.replace("${" + name + "}", given.get(name))
-                    .replaceAll("\\$" + name + "(?![A-Za-z0-9_])", Matcher.quoteReplacement(given.get(name)));
-        }
-        return expanded;
     }
 }

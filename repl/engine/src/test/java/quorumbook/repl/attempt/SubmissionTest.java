@@ -22,8 +22,7 @@ class SubmissionTest {
 
     @Test
     void aNameStandsForItsValue() {
-        assertThat(Submission.withGivenValues("zk create $app/x ${apple}", GIVEN))
-                .isEqualTo("zk create /shop-4f2a/x red-77");
+        assertThat(GivenValues.expand("zk create $app/x ${apple}", GIVEN)).isEqualTo("zk create /shop-4f2a/x red-77");
     }
 
     @ParameterizedTest
@@ -68,12 +67,12 @@ class SubmissionTest {
 
     @Test
     void aLongerNameIsNotCutByAShorter() {
-        assertThat(Submission.withGivenValues("zk get $apple $app", GIVEN)).isEqualTo("zk get red-77 /shop-4f2a");
+        assertThat(GivenValues.expand("zk get $apple $app", GIVEN)).isEqualTo("zk get red-77 /shop-4f2a");
     }
 
     @Test
     void whatIsNotGivenStaysAsItIs() {
-        assertThat(Submission.withGivenValues("zk create /a $price", GIVEN)).isEqualTo("zk create /a $price");
+        assertThat(GivenValues.expand("zk create /a $price", GIVEN)).isEqualTo("zk create /a $price");
     }
 
     @Test

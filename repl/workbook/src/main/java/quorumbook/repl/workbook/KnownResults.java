@@ -6,7 +6,7 @@ import quorumbook.labs.Attempt;
 import quorumbook.labs.Report;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.io.Unexpected;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.GivenValues;
 
 /** Detects that a learner at the prompt has already seen the result of a question, so that their answer is no longer a prediction. */
 final class KnownResults {
@@ -15,7 +15,7 @@ final class KnownResults {
     /** Marks a question's result as known if the input is the lesson's example that runs the experiment for that question. */
     static void afterInput(Attempt attempt, Reading reading, String input) {
         Map<String, String> values = attempt.given().values();
-        String typed = Submission.withGivenValues(input, values).replaceAll("\\s+", " ");
+        String typed = GivenValues.expand(input, values).replaceAll("\\s+", " ");
         reading.experiments().forEach((question, example) -> {
             if (example.replaceAll("\\s+", " ").equals(typed.replaceFirst(";$", ""))) {
                 attempt.resultIsKnown(question);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.page.Page;
@@ -87,7 +87,7 @@ final class UnfinishedAttempts {
             hasWarned = true;
             screen.showEvent(Page.of(Span.warning(Message.of(
                     "Your unfinished attempt cannot be read or stored ({0}). /save FILE writes it elsewhere.",
-                    Submission.describeFailure(e)))));
+                    LearnerFiles.describeFailure(e)))));
         }
     }
 }

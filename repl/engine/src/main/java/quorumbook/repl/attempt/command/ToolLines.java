@@ -5,7 +5,7 @@ import java.util.Optional;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.GivenValues;
 import quorumbook.repl.engine.tools.zookeeper.ZkTool;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellWords;
@@ -95,7 +95,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
 
     private static List<String> withValues(List<String> lines, Given given) {
         return lines.stream()
-                .map(line -> Submission.withGivenValues(line, given.values()))
+                .map(line -> GivenValues.expand(line, given.values()))
                 .toList();
     }
 

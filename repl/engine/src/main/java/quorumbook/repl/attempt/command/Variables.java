@@ -10,7 +10,7 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.GivenValues;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 
@@ -27,8 +27,7 @@ final class Variables {
     private Variables() {}
 
     static String expand(AttemptSession session, String text) {
-        String textWithGivenValues =
-                Submission.withGivenValues(text, session.given().values());
+        String textWithGivenValues = GivenValues.expand(text, session.given().values());
         // Read the variables only if needed, because that calls toString on each of them.
         if (!NAME.matcher(textWithGivenValues).find()) {
             return textWithGivenValues;

@@ -10,7 +10,7 @@ import quorumbook.labs.LabChecks;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.command.CheckCommand;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -156,7 +156,7 @@ final class CheckAndSaveCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             String message = Message.of(
                     "Your solution could not be saved ({0}). It stays in memory until you exit; /submit writes it to a file.",
-                    Submission.describeFailure(e));
+                    LearnerFiles.describeFailure(e));
             workbook.screen().showEvent(Page.of(Span.warning(message)));
         }
     }

@@ -12,7 +12,7 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.CompileErrors;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -66,7 +66,7 @@ final class EditCommand implements CommandHandler<Workbook> {
             return Reply.refused(
                     e instanceof NotTextException || Files.isDirectory(file)
                             ? SavedText.unreadableMessage(file, e)
-                            : Texts.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
+                            : Texts.of("Cannot write {0} ({1}).", file, LearnerFiles.describeFailure(e)));
         }
     }
 
@@ -79,7 +79,7 @@ final class EditCommand implements CommandHandler<Workbook> {
         } catch (IOException e) {
             return Reply.refused(Texts.of(
                     "Cannot write {0} ({1}).",
-                    workbook.openProgram().orElseThrow().file().path(), Submission.describeFailure(e)));
+                    workbook.openProgram().orElseThrow().file().path(), LearnerFiles.describeFailure(e)));
         }
         workbook.lesson().offer().set("/edit");
         return Reply.done(Page.of(Span.good("Your program is the starter again. /edit opens it.")));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -115,7 +115,7 @@ final class HandInPlan {
         } catch (IOException e) {
             workbook.screen()
                     .showEvent(Page.of(Span.warning(Message.of(
-                            "Your solution of {0} cannot be read ({1}).", exercise, Submission.describeFailure(e)))));
+                            "Your solution of {0} cannot be read ({1}).", exercise, LearnerFiles.describeFailure(e)))));
             return Optional.empty();
         }
     }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.GivenValues;
 import quorumbook.repl.attempt.Vocabulary;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
@@ -126,7 +126,7 @@ final class PromptCompleter {
         if (slash < 0) {
             return List.of();
         }
-        String parent = Submission.withGivenValues(
+        String parent = GivenValues.expand(
                 prefix.substring(0, slash), workbook.session().given().values());
         return vocabulary().children(parent.isEmpty() ? "/" : parent).stream()
                 .filter(child -> child.startsWith(prefix.substring(slash + 1)))

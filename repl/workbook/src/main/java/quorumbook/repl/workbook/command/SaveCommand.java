@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -21,10 +22,10 @@ final class SaveCommand implements CommandHandler<Workbook> {
         }
         Path file = arguments.path();
         try {
-            Submission.write(file, workbook.lesson().submission());
+            LearnerFiles.write(file, workbook.lesson().submission());
         } catch (IOException e) {
             return Reply.refused(
-                    Message.of("Cannot write {0} ({1}). Name another file.", file, Submission.describeFailure(e)));
+                    Message.of("Cannot write {0} ({1}). Name another file.", file, LearnerFiles.describeFailure(e)));
         }
         return Reply.done(Page.of(
                 Span.good("Saved "),

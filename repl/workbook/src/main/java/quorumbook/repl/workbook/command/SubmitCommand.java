@@ -17,6 +17,7 @@ import quorumbook.labs.io.NumberedPaths;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.text.LimitedInput;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -116,7 +117,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
                 write(file, each.getValue(), page);
             } catch (IOException e) {
                 return Reply.refused(Message.of(
-                        "Cannot write {0} ({1}). Name another folder.", file, Submission.describeFailure(e)));
+                        "Cannot write {0} ({1}). Name another folder.", file, LearnerFiles.describeFailure(e)));
             }
             page.page(GraderWarnings.warning(workbook.content(), each.getKey(), each.getValue()));
             Path program = javaFile(folder, each.getKey());
@@ -204,7 +205,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
 
     private static void write(Path file, String submission, Page.Builder page) throws IOException {
         Optional<Path> older = backUpExisting(file, submission);
-        Submission.write(file, submission);
+        LearnerFiles.write(file, submission);
         page.aboutFile(
                 file,
                 0,

@@ -11,7 +11,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.NotTextException;
 import quorumbook.repl.attempt.CompileErrors;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -62,7 +62,7 @@ final class WatchCommand implements CommandHandler<Workbook> {
                 watched.latestText = watched.text();
             }
         } catch (IOException e) {
-            return Reply.refused(Message.of("Cannot write {0} ({1}).", file, Submission.describeFailure(e)));
+            return Reply.refused(Message.of("Cannot write {0} ({1}).", file, LearnerFiles.describeFailure(e)));
         }
         return Reply.runAll(watched::next);
     }

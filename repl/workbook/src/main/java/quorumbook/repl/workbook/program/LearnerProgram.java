@@ -15,9 +15,9 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.CompileErrors;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.attempt.ProgramCall;
 import quorumbook.repl.attempt.SessionHost;
-import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.advice.ProgramWarnings;
@@ -168,7 +168,7 @@ public final class LearnerProgram {
         try {
             file.create();
         } catch (IOException e) {
-            page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), Submission.describeFailure(e))));
+            page.line(Span.warning(Texts.of("Cannot write {0} ({1}).", file.path(), LearnerFiles.describeFailure(e))));
         }
         if (host.screen().isAttended()) {
             // Prepare the compiler now, because the live page compiles the file before anything has run at the prompt.

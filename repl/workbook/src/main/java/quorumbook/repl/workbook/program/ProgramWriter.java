@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.input.Declaration;
 import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
@@ -185,7 +185,7 @@ record ProgramWriter(
                 file.keepInMemory(after.text(), before.text());
                 screen.show(Page.of(Span.warning(Texts.of(
                         "Your program cannot be stored ({0}). It stays in memory until you exit; /save FILE writes it elsewhere.",
-                        Submission.describeFailure(e)))));
+                        LearnerFiles.describeFailure(e)))));
                 return after;
             }
         }

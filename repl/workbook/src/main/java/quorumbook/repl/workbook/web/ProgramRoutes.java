@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.attempt.Submission;
+import quorumbook.repl.attempt.LearnerFiles;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.i18n.Translator;
@@ -113,7 +113,7 @@ record ProgramRoutes(Workbook workbook, PageFiles files, PagePrompt prompt) {
                     HttpStatus.INSUFFICIENT_STORAGE,
                     Texts.of(
                             "{0} cannot be saved ({1}). Your text stays in this page, which keeps trying.",
-                            file.path(), Submission.describeFailure(e)));
+                            file.path(), LearnerFiles.describeFailure(e)));
         }
     }
 
