@@ -240,22 +240,22 @@ public final class ClientLink implements AutoCloseable {
 
     /** How many requests clients have sent on this link. A ZooKeeper client's housekeeping, such as pings, does not count. */
     public long requests() {
-        return rules.requests();
+        return rules.traffic().requests();
     }
 
     /** How many requests of this kind clients have sent on this link. */
     public long requests(RequestKind kind) {
-        return rules.requests(kind);
+        return rules.traffic().requests(kind);
     }
 
     /** The bytes of the longest ZooKeeper request or reply so far, counted as {@code jute.maxbuffer} counts them. */
     public int longestPacket() {
-        return rules.longestPacket();
+        return rules.traffic().longestPacket();
     }
 
     /** How many watch notifications the server has sent on this link. */
     public long notifications() {
-        return rules.notifications();
+        return rules.traffic().notifications();
     }
 
     /** How many new connections were closed at once because the link was cut, including the verification by {@link #cut}. */

@@ -2,10 +2,8 @@ package quorumbook.labs.fault;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,13 +26,12 @@ final class FrameRules {
     private long heldFrames;
     private long delayedFrames;
     // The fields below last for the life of the link, and are not reset when a fault is healed.
-    private final Map<Integer, Long> requestCounts = new HashMap<>();
+    private final TrafficCounts traffic = new TrafficCounts();
     private final List<Handshake> handshakes = new ArrayList<>();
     private final Set<Long> abandonedSessions = new HashSet<>();
     private final Set<Long> endedSessions = new HashSet<>();
     private boolean unreachable;
-    private long notificationCount;
-    private int longestPacket;
+
     private Optional<Callback> callback = Optional.empty();
 
     /** Selects requests by kind and by the path prefix {@code pathPrefix}. An empty prefix matches every path. */
@@ -49,6 +46,10 @@ final class FrameRules {
         /** The reply is held in the proxy, together with all later frames in both directions. */
         HOLD_REPLY,
         DROP_REQUEST
+    }
+
+    TrafficCounts traffic() {
+        return traffic;
     }
 
     ConsumerLag lag() {
@@ -193,10 +194,6 @@ final class FrameRules {
                 .map(Callback::action);
     }
 
-    synchronized void countRequest(int code) {
-        requestCounts.merge(code, 1L, Long::sum);
-    }
-
     synchronized void recordHandshake(Handshake handshake) {
         handshakes.add(handshake);
         if (handshake.granted() == 0 && !isAbandoned(handshake.asked())) {
@@ -206,34 +203,6 @@ final class FrameRules {
 
     synchronized List<Handshake> handshakes() {
         return List.copyOf(handshakes);
-    }
-
-    synchronized void countNotification() {
-        notificationCount++;
-    }
-
-    /** Updates the size of the longest packet. The frame includes its length prefix. */
-    synchronized void recordPacketSize(byte[] frame) {
-        longestPacket = Math.max(longestPacket, frame.length - Integer.BYTES);
-    }
-
-    synchronized int longestPacket() {
-        return longestPacket;
-    }
-
-    synchronized long requests() {
-        return requestCounts.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    synchronized long requests(RequestKind kind) {
-        return requestCounts.entrySet().stream()
-                .filter(each -> kind.hasCode(each.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
-    }
-
-    synchronized long notifications() {
-        return notificationCount;
     }
 
     synchronized void recordLoss(String evidence) {

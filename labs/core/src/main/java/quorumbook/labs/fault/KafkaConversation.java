@@ -41,7 +41,7 @@ final class KafkaConversation implements Conversation {
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         int apiKey = buffer.getShort(4);
         int correlation = buffer.getInt(8);
-        rules.countRequest(apiKey);
+        rules.traffic().countRequest(apiKey);
         if (rules.matchesTarget(apiKey, String::isEmpty)) {
             if (rules.dropsRequest(Texts.of("request {0} never reached the broker", correlation))) {
                 return Optional.empty();

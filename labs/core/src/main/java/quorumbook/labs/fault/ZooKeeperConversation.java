@@ -46,7 +46,7 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> request(byte[] frame) throws IOException {
-        rules.recordPacketSize(frame);
+        rules.traffic().recordPacketSize(frame);
         awaitHeldReply();
         boolean first = !connectSent;
         connectSent = true;
@@ -72,7 +72,7 @@ final class ZooKeeperConversation implements Conversation {
             rules.markSessionEnded(grantedSession);
         }
         if (!HOUSEKEEPING_OPCODES.contains(code)) {
-            rules.countRequest(code);
+            rules.traffic().countRequest(code);
         }
         Predicate<String> hasPathPrefix = prefix -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(prefix));
         rules.callbackFor(code, hasPathPrefix).ifPresent(action -> callbacks.put(buffer.getInt(4), action));
@@ -89,7 +89,7 @@ final class ZooKeeperConversation implements Conversation {
 
     @Override
     public synchronized Optional<byte[]> reply(byte[] frame) {
-        rules.recordPacketSize(frame);
+        rules.traffic().recordPacketSize(frame);
         boolean first = !connectAnswered;
         connectAnswered = true;
         ByteBuffer buffer = ByteBuffer.wrap(frame);
@@ -99,7 +99,7 @@ final class ZooKeeperConversation implements Conversation {
             rules.recordHandshake(handshake);
         }
         if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION_XID) {
-            rules.countNotification();
+            rules.traffic().countNotification();
         }
         if (!first && frame.length >= SHORTEST_REPLY) {
             runCallback(buffer.getInt(4));

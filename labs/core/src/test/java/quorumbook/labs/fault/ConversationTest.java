@@ -65,10 +65,10 @@ class ConversationTest {
     void measuresTheLongestPacketInEitherDirectionWithoutItsLengthField() throws IOException {
         conversation.request(record(1, SET_DATA, new SetDataRequest("/blob", new byte[1000], -1)));
         conversation.reply(reply(1));
-        assertThat(rules.longestPacket()).isEqualTo(1025);
+        assertThat(rules.traffic().longestPacket()).isEqualTo(1025);
 
         conversation.reply(new byte[2004]);
-        assertThat(rules.longestPacket()).isEqualTo(2000);
+        assertThat(rules.traffic().longestPacket()).isEqualTo(2000);
     }
 
     @Test
@@ -232,9 +232,9 @@ class ConversationTest {
         conversation.reply(reply(-1));
         conversation.reply(reply(-2));
 
-        assertThat(rules.requests()).isEqualTo(2);
-        assertThat(rules.requests(RequestKind.GET_DATA)).isEqualTo(1);
-        assertThat(rules.notifications()).isEqualTo(1);
+        assertThat(rules.traffic().requests()).isEqualTo(2);
+        assertThat(rules.traffic().requests(RequestKind.GET_DATA)).isEqualTo(1);
+        assertThat(rules.traffic().notifications()).isEqualTo(1);
     }
 
     @Test
