@@ -20,7 +20,10 @@ public final class Corrections {
         return IS_CORRECTION.in(answer).orElse(false);
     }
 
-    /** Judges with the original answers first, and with the corrections only if that does not pass. So a correction cannot undo a pass. */
+    /**
+     * Judges the history as recorded, and replaces earlier answers with their corrections only if that does not pass. So an answer that is
+     * given after a check's deadline cannot undo its pass.
+     */
     public static Verdict judge(Check check, History history) {
         Verdict asGiven = check.judge().apply(history);
         return asGiven instanceof Verdict.Pass || !hasCorrections(history)

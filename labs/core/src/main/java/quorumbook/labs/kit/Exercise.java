@@ -289,8 +289,9 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Adds searches of {@link Claim#EXTENDED}. They run only if the learner requests them after passing, and cannot change another
-         * check's verdict. The hints for their failures are in the lesson's block {@code check extended}.
+         * Adds searches of {@link Claim#EXTENDED}. They run only if the learner or the teacher's rubric requests them, and after the
+         * ordinary checks have passed. They cannot change another check's verdict. The hints for their failures are in the lesson's block
+         * {@code check extended}.
          */
         public Builder extended(Search... more) {
             program.extendedSearches.addAll(List.of(more));

@@ -174,8 +174,8 @@ public record Counterexample(List<Step> steps) {
 
     /**
      * Whether the source lines at which the worker's threads are waiting can explain a timeout. They cannot in three cases: another step of
-     * the program caused the timeout; the worker has reported a state since the last change, so it is right to wait; or the worker sends
-     * requests in a loop.
+     * the program caused the timeout; the worker's latest step reports a state and nothing has changed since, so it is right to wait; or
+     * the worker sends requests in a loop.
      */
     public boolean mayBeStuck(String worker) {
         boolean hasReported = false;

@@ -51,7 +51,7 @@ public record SentRecords(String topic, List<Operation> sends, Event.LogSeen log
         return Optional.empty();
     }
 
-    /** The sends that had been acknowledged when the read began. */
+    /** The sends that were acknowledged before the read was recorded. A trial must therefore not send while it reads. */
     public List<Operation> acknowledged() {
         return sends.stream().filter(this::isAcknowledged).toList();
     }

@@ -35,7 +35,7 @@ public final class DisturbanceRule {
     final Effect effect;
     final Timing timing;
     final Predicate<ClientRequest> filter;
-    /** How often the disturbance may be repeated; 0 if it can happen only once in a case. */
+    /** How many times in a row the disturbance may be injected; 0 if it can happen only once in a case. */
     final int repeats;
 
     final boolean recoveryOnly;

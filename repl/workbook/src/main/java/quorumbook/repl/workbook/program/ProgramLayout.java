@@ -69,7 +69,10 @@ public record ProgramLayout(ProgramSource source, List<TrialLine> trialLines, Li
                 .toList();
     }
 
-    /** Whether the program has a set-up statement at {@code line} or below. An initializer block does not count. */
+    /**
+     * Whether the program has set-up, a statement or a variable whose initializer sets something up, at {@code line} or below. An
+     * initializer block does not count.
+     */
     boolean hasSetUpFrom(long line) {
         return setUpLines.stream()
                 .anyMatch(each -> each.line() >= line && !each.variables().isEmpty());
