@@ -8,10 +8,11 @@ import quorumbook.labs.history.Note;
 
 /**
  * Lets a learner correct the answer to a prediction question at any time, in every exercise. The corrected answer is judged as if it had
- * been given in place of the earlier answers, so the learner need not repeat the experiment for a check that demands an answer before it.
+ * been given in place of the earlier answers, so the learner need not repeat the experiment even if a check demands the answer before the
+ * experiment.
  */
 public final class Corrections {
-    /** Marks a correction in a prediction's {@code situation}. Histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
+    /** A flag in a prediction's {@code situation}. Histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
     static final Note<Boolean> IS_CORRECTION = Note.flag("corrects an earlier answer");
 
     private Corrections() {}

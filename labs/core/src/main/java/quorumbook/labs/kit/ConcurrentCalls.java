@@ -20,7 +20,7 @@ import quorumbook.labs.search.ConflictingCalls;
 
 /**
  * Makes calls on workers, and expects them to be linearizable. Every call that can change the object must go through here. Thread-safe,
- * so a disturbance may make calls too.
+ * so code that injects a fault may make calls too.
  *
  * <p>A failure shows up to eight calls as bars, in the terminal and in the browser.
  *
@@ -134,7 +134,7 @@ public final class ConcurrentCalls<I> {
     }
 
     /**
-     * Timestamps the calls that have returned. An end may thus be timestamped late, as a start may be early. That cannot fail a correct
+     * Timestamps the calls that have returned. So a call's end may be recorded late, and its start early. That cannot fail a correct
      * program, because longer calls only allow more orders.
      */
     private void collectResults() {

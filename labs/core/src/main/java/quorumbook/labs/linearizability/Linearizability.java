@@ -26,7 +26,8 @@ public final class Linearizability {
      *
      * @param wrong the call of the set that ended last; its result is the first that is impossible
      * @param contradicts the other calls of the set; empty if no order of any calls gives the result of {@code wrong}
-     * @param source the last call after which the result of {@code wrong} became valid, such as the write whose value a stale read returns
+     * @param source the last call after which the result of {@code wrong} would have been right, such as the write whose old value a stale
+     *     read returns
      */
     public record Violation<I, O>(
             Operation<I, O> wrong, List<Operation<I, O>> contradicts, Optional<Operation<I, O>> source) {

@@ -144,7 +144,7 @@ public final class Quorumbook implements Callable<Integer> {
         selectLanguage(commandLine.parseArgs(arguments).commandSpec());
     }
 
-    /** Selects the language for all threads. As at the prompt, a language that was not requested is used only in a terminal. */
+    /** Selects the language for all threads. Without a request, the saved or the system's language is used, but only in a terminal. */
     static void selectLanguage(CommandLine.Model.CommandSpec spec) {
         Places places = Places.ofThisUser();
         Languages languages =

@@ -32,7 +32,7 @@ public final class TaskThread {
     private static Loop start() {
         // This queue is lock-free, so a thread that is stopped by force cannot leave it locked.
         BlockingQueue<Runnable> tasks = new LinkedTransferQueue<>();
-        // The group separates the threads that the learner's code starts from the agent's.
+        // Threads that the learner's code starts inherit this group, which the agent's own threads are not in.
         Thread thread = new Thread(new ThreadGroup("learner"), () -> runAll(tasks), "main");
         thread.start();
         return new Loop(thread, tasks);

@@ -21,7 +21,7 @@ final class UnfinishedAttempts {
     private final Optional<LessonFiles> files;
     private final Screen screen;
 
-    /** The inputs that this workbook has last read or saved, by lesson. */
+    /** The inputs that this process has last read or saved, by lesson. */
     private final Map<LessonId, String> cachedInputs = new HashMap<>();
 
     private final Set<LessonId> unwrittenLessons = new HashSet<>();

@@ -22,7 +22,10 @@ import quorumbook.labs.observe.TopicWrites;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.search.WriteTimes;
 
-/** The znodes and topics of one case. After a failure, their writes are read from the servers' files, which affects no case. */
+/**
+ * The znodes and topics of one case. After a failure, their writes are read from the servers' files, so that no request disturbs the other
+ * cases.
+ */
 public final class CaseData {
     private static final Logger LOG = LoggerFactory.getLogger(CaseData.class);
 

@@ -234,7 +234,7 @@ public final class SourceClasses {
                 .map(file -> new SnippetLine(file.text(), line - 1));
     }
 
-    /** Removes the files that were loaded with that type, and returns whether there were any. */
+    /** Removes the files of the input that declared the type with this name, and returns whether there were any. */
     public boolean remove(String name) {
         List<Entry> replaced = entriesDeclaring(List.of(name));
         if (replaced.isEmpty()) {

@@ -22,7 +22,10 @@ final class Grouping {
     private final Ranking ranking;
     private final List<List<Moment>> groups = new ArrayList<>();
     private final Map<Outcome, List<Moment>> operationGroups = new HashMap<>();
-    /** The group that the next server action may join. A minor entry, such as a role change, replaces it only if a check failed. */
+    /**
+     * The group that the next server action may join. The group of a minor entry, such as a role change, is used only if a check failed at
+     * that entry.
+     */
     private List<Moment> lastMajorGroup = new ArrayList<>();
 
     private record Outcome(Sign sign, List<String> failedClaims) {}

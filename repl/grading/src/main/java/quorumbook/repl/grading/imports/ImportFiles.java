@@ -82,7 +82,7 @@ final class ImportFiles {
         return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
     }
 
-    /** Reads the texts of a saved import whose SHA-256 is in {@code wantedHashes}. The result's keys are those hashes. */
+    /** Reads from a saved import each text that has its SHA-256 in {@code wantedHashes}. The result's keys are those hashes. */
     Map<String, String> texts(Import source, Set<String> wantedHashes) throws IOException {
         Map<String, String> texts = new HashMap<>();
         try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {

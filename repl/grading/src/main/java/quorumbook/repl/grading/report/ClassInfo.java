@@ -11,7 +11,9 @@ import quorumbook.repl.grading.rubric.Total;
  * @param order the ids of the exercises, in the course's order
  * @param assigned the exercises that have a column and count for the totals
  * @param names by the learner's key; a learner without a name is shown by their key
- * @param marks the labels of each submission, by the id of its attempt
+ * @param remarks the grader's notes for the teacher
+ * @param assignments the groups of exercises that have a subtotal
+ * @param marks the reasons to read each submission, such as left-out code, by the id of its attempt
  * @param warnings for the top of the report
  * @param imports a sentence about each import of submissions
  */
