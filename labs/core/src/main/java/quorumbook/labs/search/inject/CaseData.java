@@ -72,9 +72,9 @@ public final class CaseData {
         deleteZnodesOf(bench, bench.history().last(Event.WritesSeen.class));
     }
 
-    public static void deleteZnodesOf(Bench bench, Optional<Event.WritesSeen> failure) throws InterruptedException {
+    public static void deleteZnodesOf(Bench bench, Optional<Event.WritesSeen> failedCase) throws InterruptedException {
         List<String> paths =
-                failure.stream().flatMap(seen -> seen.roots().stream()).toList();
+                failedCase.stream().flatMap(seen -> seen.roots().stream()).toList();
         try {
             for (String path : paths) {
                 deleteIfPresent(bench, path);
@@ -91,8 +91,8 @@ public final class CaseData {
     }
 
     /** Reads the case's writes up to the failure. If that fails, the result has no writes, so that the trial still gets its verdict. */
-    Event.WritesSeen writesUntil(List<Event> failure) {
-        WriteTimes times = new WriteTimes(failure);
+    Event.WritesSeen writesUntil(List<Event> failedCase) {
+        WriteTimes times = new WriteTimes(failedCase);
         List<Write> writes = new ArrayList<>();
         try {
             writes.addAll(times.ofZooKeeper(
@@ -104,7 +104,7 @@ public final class CaseData {
         }
         writes.sort(Comparator.comparing(Write::at));
         return new Event.WritesSeen(
-                failure.get(failure.size() - 1).at(),
+                failedCase.get(failedCase.size() - 1).at(),
                 roots.stream().sorted().toList(),
                 writes.size() > MAX_WRITES ? List.of() : writes);
     }
