@@ -32,8 +32,8 @@ public final class SourceClasses {
     private final SourceCompiler compiler;
     private final Callbacks callbacks;
     private final List<Entry> entries = new ArrayList<>();
-    private List<ClassFile> workbookClass = List.of();
-    private boolean isWorkbookClassLoaded;
+    private List<ClassFile> predefinedNamesClass = List.of();
+    private boolean isPredefinedNamesClassLoaded;
     private Set<ByteBuffer> classesKnownToCompiler = Set.of();
 
     /**
@@ -63,13 +63,13 @@ public final class SourceClasses {
      * The operations that {@link SourceClasses} needs from its shell.
      *
      * @param load replaces all classes of source files in the learner's JVM
-     * @param preload evaluates a generated snippet
+     * @param evaluateGenerated evaluates a generated snippet
      * @param evaluate evaluates one of the learner's snippets
      * @param notes tells the learner what happened to an earlier input
      */
     public record Callbacks(
             Consumer<Map<String, byte[]>> load,
-            Consumer<String> preload,
+            Consumer<String> evaluateGenerated,
             Consumer<String> evaluate,
             Consumer<String> notes) {}
 
@@ -95,7 +95,7 @@ public final class SourceClasses {
 
     /** A compiler for the class of a program, which may use the predefined names and the source files. */
     public SourceCompiler compilerForProgram() {
-        if (!isWorkbookClassLoaded) {
+        if (!isPredefinedNamesClassLoaded) {
             compileWorkbookClass();
             publishClasses();
         }
@@ -262,8 +262,8 @@ public final class SourceClasses {
     }
 
     private void compileWorkbookClass() {
-        if (workbookClass.isEmpty()) {
-            workbookClass = compiler.compileWorkbookClass();
+        if (predefinedNamesClass.isEmpty()) {
+            predefinedNamesClass = compiler.compileWorkbookClass();
         }
     }
 
@@ -279,7 +279,7 @@ public final class SourceClasses {
 
     private List<ClassFile> classesWithout(List<Entry> excluded) {
         return Stream.concat(
-                        workbookClass.stream(),
+                        predefinedNamesClass.stream(),
                         entries.stream()
                                 .filter(each -> !excluded.contains(each))
                                 .flatMap(each -> each.classes().stream()))
@@ -299,7 +299,7 @@ public final class SourceClasses {
         entries.addAll(added);
         publishClasses();
         renewCompilerIfNeeded();
-        importsOf(added).forEach(callbacks.preload());
+        importsOf(added).forEach(callbacks.evaluateGenerated());
         imports.stream()
                 .filter(each -> !each.id().startsWith(Predefined.SNIPPET_ID_PREFIX))
                 .forEach(each -> callbacks.evaluate().accept(each.source()));
@@ -328,6 +328,6 @@ public final class SourceClasses {
                 .load()
                 .accept(classes.stream()
                         .collect(Collectors.toMap(ClassFile::binaryName, ClassFile::bytes, (ours, other) -> ours)));
-        isWorkbookClassLoaded = true;
+        isPredefinedNamesClassLoaded = true;
     }
 }
