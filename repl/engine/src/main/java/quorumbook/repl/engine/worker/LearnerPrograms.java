@@ -58,22 +58,22 @@ public final class LearnerPrograms implements AutoCloseable {
      * @param advertisedAddresses further addresses that the servers advertise, each as {@code host:port}
      */
     public Programs of(Map<String, String> given, Set<String> advertisedAddresses, Clock clock) {
-        Function<Reach, Connections> connections =
-                reach -> new Connections(reach.connectString(), reach.bootstrapServers(), given, advertisedAddresses);
+        Function<Reach, Connections> connections = serverAddresses -> new Connections(
+                serverAddresses.connectString(), serverAddresses.bootstrapServers(), given, advertisedAddresses);
         WorkerContext context = new WorkerContext(java, files, clock);
         return new Programs() {
             @Override
-            public Program start(String client, Reach reach, String call, Consumer<Report> sink)
+            public Program start(String client, Reach serverAddresses, String call, Consumer<Report> sink)
                     throws NotRunnableException {
                 return LearnerPrograms.this.start(
-                        client, connections.apply(reach), context.compile(call), context, sink);
+                        client, connections.apply(serverAddresses), context.compile(call), context, sink);
             }
 
             @Override
             public SharedJvm share() {
-                HostJvmGroup hosts = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::onClosed);
-                sharedJvms.add(hosts);
-                return hosts;
+                HostJvmGroup jvmGroup = new HostJvmGroup(pool, context, connections, LearnerPrograms.this::onClosed);
+                sharedJvms.add(jvmGroup);
+                return jvmGroup;
             }
 
             @Override
@@ -105,8 +105,8 @@ public final class LearnerPrograms implements AutoCloseable {
         }
     }
 
-    private synchronized void onClosed(HostJvmGroup hosts) {
-        if (sharedJvms.remove(hosts)) {
+    private synchronized void onClosed(HostJvmGroup jvmGroup) {
+        if (sharedJvms.remove(jvmGroup)) {
             refillIfIdle();
         }
     }
