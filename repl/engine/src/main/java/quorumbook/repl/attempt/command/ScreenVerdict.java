@@ -13,7 +13,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
-import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.CounterexampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** Formats a report for the prompt, where it must fit on a screen of 80 by 24. Only the first problem is explained. */
@@ -105,7 +105,7 @@ public final class ScreenVerdict {
      */
     private Page onlyFailure(Judged failed, int availableRows) {
         Page footer = footer(failed);
-        ExampleText shortestExample = Verdicts.example(report, failed, MIN_STEP_ROWS);
+        CounterexampleText shortestExample = Verdicts.example(report, failed, MIN_STEP_ROWS);
         int reservedQuoteRows =
                 shortestExample.lines().stream().anyMatch(line -> line.role() == Counterexample.Role.CAUSE)
                         ? Math.min(1, quotes(shortestExample).size())
@@ -118,7 +118,7 @@ public final class ScreenVerdict {
         }
         Page reasons = reasons(failed, detailRows);
         int remainingRows = available - rows(reasons);
-        ExampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, remainingRows));
+        CounterexampleText example = Verdicts.example(report, failed, Math.max(MIN_STEP_ROWS, remainingRows));
 
         Page.Builder page = Page.builder().page(reasons);
         Verdicts.show(page, example);
@@ -133,7 +133,7 @@ public final class ScreenVerdict {
     }
 
     /** The code lines to quote. Stops at a line that the failure's details already show, since later lines matter less. */
-    private List<ExampleText.Quote> quotes(ExampleText example) {
+    private List<CounterexampleText.Quote> quotes(CounterexampleText example) {
         return example.quotes().stream()
                 .takeWhile(quote -> details.rows().stream()
                         .noneMatch(row -> row.text().contains(quote.source().text())))

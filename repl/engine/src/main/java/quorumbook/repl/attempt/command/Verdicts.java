@@ -22,7 +22,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.CounterexampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 
 /** Formats a report: each claim with its verdict, and for a failure the expected and actual state and a command that shows it. */
@@ -94,7 +94,7 @@ public final class Verdicts {
                         page,
                         withAdvice.apply(judged, details),
                         shownDetails.add(details) ? details : FailureDetails.NONE);
-                show(page, example(report, judged, ExampleText.PAGE_ROWS));
+                show(page, example(report, judged, CounterexampleText.PAGE_ROWS));
             }
         }
         return page.page(skipped(report.judged().size() - all.size()))
@@ -143,13 +143,13 @@ public final class Verdicts {
                 : FailureDetails.NONE;
     }
 
-    static ExampleText example(Report report, Judged judged, int rows) {
-        return ExampleText.of(
+    static CounterexampleText example(Report report, Judged judged, int rows) {
+        return CounterexampleText.of(
                 report.history(), judged.verdict() instanceof Verdict.Fail fail ? fail.events() : List.of(), rows);
     }
 
-    static void show(Page.Builder page, ExampleText example) {
-        for (ExampleText.Line line : example.lines()) {
+    static void show(Page.Builder page, CounterexampleText example) {
+        for (CounterexampleText.Line line : example.lines()) {
             page.verbatim(
                     line.role() == Counterexample.Role.CAUSE
                             ? Tone.BAD

@@ -14,7 +14,7 @@ import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.timeline.ExampleText.Line;
+import quorumbook.repl.page.timeline.CounterexampleText.Line;
 
 /** Shows calls that are not linearizable as bars on a time axis. Starts and ends are evenly spaced, since only their order matters. */
 public final class CallBars {
@@ -63,17 +63,18 @@ public final class CallBars {
     }
 
     public static String workers(Call call) {
-        return ExampleText.brief(call.workers().stream().map(OutputText::worker).collect(Collectors.joining(", ")));
+        return CounterexampleText.translateAndShortenIds(
+                call.workers().stream().map(OutputText::worker).collect(Collectors.joining(", ")));
     }
 
     public static String label(Call call) {
-        return ExampleText.brief(call.withResult());
+        return CounterexampleText.translateAndShortenIds(call.withResult());
     }
 
     /** Draws the bars in ASCII, because terminals for Chinese may draw box characters twice as wide. */
     List<Line> lines() {
         List<Line> lines = new ArrayList<>();
-        lines.add(new Line(Kind.GAP, Role.NONE, "  " + ExampleText.brief(heading())));
+        lines.add(new Line(Kind.GAP, Role.NONE, "  " + CounterexampleText.translateAndShortenIds(heading())));
         for (Call call : calls) {
             boolean isWrong = call.role() == ConflictingCalls.Role.WRONG;
             String left = (isWrong ? ">" : " ")

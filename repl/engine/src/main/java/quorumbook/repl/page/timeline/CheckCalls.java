@@ -51,7 +51,7 @@ final class CheckCalls {
                 .findFirst()
                 .map(List::of)
                 .orElseGet(() -> lastCalls().stream()
-                        .map(call -> withWorker(call, ExampleText.brief(text(call))))
+                        .map(call -> withWorker(call, CounterexampleText.translateAndShortenIds(text(call))))
                         .toList());
     }
 

@@ -16,7 +16,7 @@ import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.look.Columns;
-import quorumbook.repl.page.timeline.ExampleText.Line;
+import quorumbook.repl.page.timeline.CounterexampleText.Line;
 
 /**
  * Lays out the steps of a fault search's failing case, such as requests and injected faults, in columns: number, worker, request, reply and
@@ -96,14 +96,14 @@ final class StepColumns {
         return lines;
     }
 
-    List<ExampleText.Quote> quotes() {
+    List<CounterexampleText.Quote> quotes() {
         return new Counterexample(steps)
                 .lines().stream()
                         .filter(line -> line.text().chars().anyMatch(Character::isLetter))
                         .map(line -> {
                             String location = location(line);
                             int room = WIDTH - 2 - Math.max(QUOTE_LABEL_WIDTH, Columns.of(location));
-                            return new ExampleText.Quote(line, location, OutputText.cut(line.text(), room));
+                            return new CounterexampleText.Quote(line, location, OutputText.cut(line.text(), room));
                         })
                         .toList();
     }

@@ -39,7 +39,10 @@ class CallBarsTest {
     }
 
     private static List<String> lines(Event note) {
-        return ExampleText.of(history(note), FAILURE, ROWS).text().lines().toList();
+        return CounterexampleText.of(history(note), FAILURE, ROWS)
+                .text()
+                .lines()
+                .toList();
     }
 
     @Test

@@ -17,7 +17,7 @@ import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.page.failure.FailurePage;
 import quorumbook.repl.page.timeline.ClaimViolation;
-import quorumbook.repl.page.timeline.ExampleText;
+import quorumbook.repl.page.timeline.CounterexampleText;
 import quorumbook.repl.page.timeline.FailureDetails;
 import quorumbook.repl.page.timeline.HtmlTimeline;
 import quorumbook.repl.page.timeline.Moment;
@@ -122,7 +122,7 @@ public final class ExercisePart {
     /** The events at which the check failed, as text; empty if there are none to show. */
     public String example(CheckResult check) {
         return stored.history()
-                .map(history -> ExampleText.of(history, check.events(), ExampleText.PAGE_ROWS)
+                .map(history -> CounterexampleText.of(history, check.events(), CounterexampleText.PAGE_ROWS)
                         .text())
                 .orElse("");
     }

@@ -15,11 +15,11 @@ import quorumbook.labs.text.Texts;
  *
  * @param quotes the learner's code at the source lines that the steps refer to, with the source line nearest to the failure first
  */
-public record ExampleText(List<Line> lines, List<Quote> quotes) {
+public record CounterexampleText(List<Line> lines, List<Quote> quotes) {
 
     public static final int PAGE_ROWS = 24;
 
-    private static final int MIN_ROWS_ABOVE_BARS = 4;
+    private static final int MIN_ROWS_ABOVE_CALL_CHART = 4;
 
     public record Line(Kind kind, Role role, String text) {}
 
@@ -27,15 +27,15 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     public record Quote(SourceLine source, String location, String text) {}
 
     /** Formats the failure at these event indices. Has no lines unless a fault search failed, or calls are not linearizable. */
-    public static ExampleText of(History history, List<Integer> failureIndices, int rows) {
-        List<Line> bars =
+    public static CounterexampleText of(History history, List<Integer> failureIndices, int rows) {
+        List<Line> callChart =
                 CallBars.ofFailure(history, failureIndices).map(CallBars::lines).orElse(List.of());
-        int remainingRows = rows - bars.size();
+        int remainingRows = rows - callChart.size();
         Optional<StepColumns> steps = Counterexample.at(history, failureIndices)
-                .filter(example -> bars.isEmpty() || remainingRows >= MIN_ROWS_ABOVE_BARS)
+                .filter(example -> callChart.isEmpty() || remainingRows >= MIN_ROWS_ABOVE_CALL_CHART)
                 .map(example -> fitToRows(example, remainingRows));
-        return new ExampleText(
-                Stream.concat(steps.stream().flatMap(columns -> columns.lines().stream()), bars.stream())
+        return new CounterexampleText(
+                Stream.concat(steps.stream().flatMap(columns -> columns.lines().stream()), callChart.stream())
                         .toList(),
                 steps.map(StepColumns::quotes).orElse(List.of()));
     }
@@ -50,7 +50,7 @@ public record ExampleText(List<Line> lines, List<Quote> quotes) {
     }
 
     /** Translates a single text and shortens the ids in it. */
-    public static String brief(String text) {
+    public static String translateAndShortenIds(String text) {
         return new ShortNames(Stream.of(text)).apply(text);
     }
 

@@ -17,7 +17,7 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.SourceLine;
 
-class ExampleTextTest {
+class CounterexampleTextTest {
     private static final int ROWS = 14;
     private static final Instant AT = Instant.EPOCH;
     private static final Optional<SourceLine> LINE = Optional.of(new SourceLine("work", "lock.jsh", 39, ""));
@@ -28,12 +28,12 @@ class ExampleTextTest {
         return new Event.Requested(AT, "client", operation, path, "", false, true, reply, Optional.empty());
     }
 
-    private static ExampleText example(Event.CaseOutcome outcome, List<Event> steps) {
+    private static CounterexampleText example(Event.CaseOutcome outcome, List<Event> steps) {
         List<Event> events =
                 new ArrayList<>(List.of(new Event.Searched(AT, List.of(new Event.SearchedCase("s1", outcome)))));
         events.addAll(steps);
         events.add(new Event.Called(AT, "client", "lookup", Event.CallEnd.THREW, "NoNodeException", Optional.empty()));
-        return ExampleText.of(new History(Given.from(1).done(), events), List.of(events.size() - 1), ROWS);
+        return CounterexampleText.of(new History(Given.from(1).done(), events), List.of(events.size() - 1), ROWS);
     }
 
     @Test
@@ -79,7 +79,8 @@ class ExampleTextTest {
 
     @Test
     void aNameThatIsShortenedAgainHasOneEllipsis() {
-        assertThat(ExampleText.brief("…0000000005, n-0000000007")).isEqualTo("…05, n-…07");
+        assertThat(CounterexampleText.translateAndShortenIds("…0000000005, n-0000000007"))
+                .isEqualTo("…05, n-…07");
     }
 
     @Test
