@@ -42,7 +42,7 @@ final class ImportFiles {
     /** Adds the uploads and their texts, and returns the SHA-256 that names their files. */
     String add(List<Submitted> all, Map<String, String> texts) throws IOException {
         byte[] json = JsonMapper.shared().writeValueAsBytes(new Content(all));
-        String content = Sha256.of(json);
+        String contentHash = Sha256.of(json);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> each : new TreeMap<>(texts).entrySet()) {
@@ -50,27 +50,27 @@ final class ImportFiles {
                 zip.write(each.getValue().getBytes(StandardCharsets.UTF_8));
             }
         }
-        unsaved.put(content + ".json", json);
-        unsaved.put(content + ".zip", bytes.toByteArray());
-        uploads.put(content, all);
-        return content;
+        unsaved.put(contentHash + ".json", json);
+        unsaved.put(contentHash + ".zip", bytes.toByteArray());
+        uploads.put(contentHash, all);
+        return contentHash;
     }
 
     Import.WorksheetFile addWorksheet(Path file) throws IOException {
         byte[] bytes = StoredFile.bytes(file);
-        String content = Sha256.of(bytes);
-        unsaved.put(content + ".csv", bytes);
-        worksheets.put(content, Roster.read(file));
+        String contentHash = Sha256.of(bytes);
+        unsaved.put(contentHash + ".csv", bytes);
+        worksheets.put(contentHash, Roster.read(file));
         return new Import.WorksheetFile(
                 String.valueOf(file.getFileName()),
-                content,
+                contentHash,
                 Files.getLastModifiedTime(file).toInstant());
     }
 
     List<Submitted> uploads(Import source) {
         return uploads.computeIfAbsent(
                 source.content(),
-                content -> new StateFile<>(FOLDER + "/" + content + ".json", Content.class)
+                contentHash -> new StateFile<>(FOLDER + "/" + contentHash + ".json", Content.class)
                         .read(gradesFolder)
                         .orElseThrow(() -> new IllegalArgumentException(Message.of(
                                 "The files of import {0} are missing in {1}. Restore them from a backup, or add --withdraw {0} and give its download again.",
@@ -79,7 +79,7 @@ final class ImportFiles {
     }
 
     Roster worksheet(Import.WorksheetFile file) {
-        return worksheets.computeIfAbsent(file.content(), content -> Roster.read(path(content + ".csv")));
+        return worksheets.computeIfAbsent(file.content(), contentHash -> Roster.read(path(contentHash + ".csv")));
     }
 
     /** Reads from a saved import each text that has its SHA-256 in {@code wantedHashes}. The result's keys are those hashes. */
@@ -113,8 +113,8 @@ final class ImportFiles {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(Files.createDirectories(gradesFolder.resolve(FOLDER)))) {
             for (Path file : files) {
-                String content = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
-                if (content.matches("\\p{XDigit}{64}") && !used.contains(content)) {
+                String contentHash = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
+                if (contentHash.matches("\\p{XDigit}{64}") && !used.contains(contentHash)) {
                     Files.delete(file);
                 }
             }
