@@ -44,7 +44,7 @@ public final class ExampleRecorder implements AutoCloseable {
     private final AttemptResources resources;
     private final CourseContent content;
     private final List<Translator> languages;
-    private final MachineNames names;
+    private final MachineNames namesToMask;
     private volatile boolean stopped;
 
     public ExampleRecorder(AppContext app, CourseContent content) {
@@ -54,7 +54,7 @@ public final class ExampleRecorder implements AutoCloseable {
         this.languages = content.languages().tags().stream()
                 .map(content.languages()::load)
                 .toList();
-        this.names = MachineNames.ofThisMachine(app.places());
+        this.namesToMask = MachineNames.ofThisMachine(app.places());
     }
 
     /**
@@ -115,9 +115,9 @@ public final class ExampleRecorder implements AutoCloseable {
             throw new InterruptedException();
         }
         if (demo.isPresent()) {
-            data.storeDemo(demo.get(), names);
+            data.storeDemo(demo.get(), namesToMask);
         }
-        data.store(new ExampleOutputs(ExampleOutputs.VERSION, session.given().values(), examples), names);
+        data.store(new ExampleOutputs(ExampleOutputs.VERSION, session.given().values(), examples), namesToMask);
         return failed;
     }
 
@@ -139,7 +139,7 @@ public final class ExampleRecorder implements AutoCloseable {
         CompletableFuture<Void> timeout = CompletableFuture.runAsync(
                 dispatcher::interrupt, CompletableFuture.delayedExecutor(INPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         Instant deadline = Instant.now().plus(INPUT_TIMEOUT);
-        InputResult turn = dispatcher.submitAll(input);
+        InputResult inputResult = dispatcher.submitAll(input);
         timeout.cancel(false);
         if (Instant.now().isAfter(deadline)) {
             throw new ClusterException("'%s' did not end within %d s.".formatted(input, INPUT_TIMEOUT.toSeconds()));
@@ -147,7 +147,7 @@ public final class ExampleRecorder implements AutoCloseable {
         session.infrastructureFailure().ifPresent(why -> {
             throw new ClusterException(why);
         });
-        return turn;
+        return inputResult;
     }
 
     private static void awaitQuiet(OutputScreen screen) throws InterruptedException {
