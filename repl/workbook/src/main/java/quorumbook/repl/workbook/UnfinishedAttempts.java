@@ -24,8 +24,8 @@ final class UnfinishedAttempts {
     /** The inputs that this process has last read or saved, by lesson. */
     private final Map<LessonId, String> cachedInputs = new HashMap<>();
 
-    private final Set<LessonId> unwrittenLessons = new HashSet<>();
-    private final Set<LessonId> warnedOfOtherWorkbook = new HashSet<>();
+    private final Set<LessonId> lessonsWithUnsavedInputs = new HashSet<>();
+    private final Set<LessonId> warnedOfOtherProcess = new HashSet<>();
     private boolean hasWarned;
 
     /** @param folder empty if nothing is to be stored */
@@ -41,7 +41,7 @@ final class UnfinishedAttempts {
 
     Optional<String> of(LessonId lesson) {
         try {
-            if (files.isPresent() && !unwrittenLessons.contains(lesson)) {
+            if (files.isPresent() && !lessonsWithUnsavedInputs.contains(lesson)) {
                 cachedInputs.put(lesson, files.get().read(lesson).orElse(""));
             }
         } catch (IOException e) {
@@ -60,19 +60,20 @@ final class UnfinishedAttempts {
     }
 
     private void change(LessonId lesson, String inputs, FolderLock.Action write) {
-        Optional<String> before =
-                unwrittenLessons.contains(lesson) ? Optional.empty() : Optional.ofNullable(cachedInputs.get(lesson));
+        Optional<String> before = lessonsWithUnsavedInputs.contains(lesson)
+                ? Optional.empty()
+                : Optional.ofNullable(cachedInputs.get(lesson));
         boolean isAlsoOpenElsewhere = before.isPresent()
                 && of(lesson).filter(stored -> !stored.equals(before.get())).isPresent();
         cachedInputs.put(lesson, inputs);
-        unwrittenLessons.add(lesson);
+        lessonsWithUnsavedInputs.add(lesson);
         if (files.isEmpty()) {
             return;
         }
         try {
             files.get().runLocked(write);
-            unwrittenLessons.remove(lesson);
-            if (isAlsoOpenElsewhere && warnedOfOtherWorkbook.add(lesson)) {
+            lessonsWithUnsavedInputs.remove(lesson);
+            if (isAlsoOpenElsewhere && warnedOfOtherProcess.add(lesson)) {
                 screen.showEvent(Page.of(Span.faint(Message.of(
                         "This exercise is also in use in another workbook. Later, /restore runs the lines of the workbook in which you typed last. The lines of the other one are kept in {0}.",
                         files.get().track(lesson)))));
