@@ -115,7 +115,7 @@ final class Phases {
         return whyTheCallEnded(phase, name, (Event.Called) last);
     }
 
-    /** The message template for a failed wait. It omits an unnumbered worker from a call, because that worker is the only one. */
+    /** The message template for a failed wait. For a call that should return, it omits an unnumbered worker, which is the only one. */
     private static String template(Event.Awaited wait) {
         if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(WorkerExpectations.BLOCKED)) {
             return "when {0}, {1} in {2} is {3}";
