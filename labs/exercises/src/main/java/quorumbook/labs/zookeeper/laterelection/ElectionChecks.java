@@ -128,17 +128,18 @@ record ElectionChecks(Evidence evidence, Elections elections, Map<NodeId, Electi
                 .toList();
     }
 
+    /** Before the first write, only the leader has a zxid of the new epoch. */
+    private boolean hasNoWriteInEpoch(ElectionStanding standing) {
+        return standing.epoch() == standing(1).epoch() && standing.zxid().counter() == 0;
+    }
+
     private String describeServer(NodeId server) {
         if (!standings.containsKey(server)) {
             return Message.of("{0} nothing", server);
         }
         ElectionStanding standing = standing(server.number());
         long lag = standings.containsKey(NodeId.zk(1)) ? standing.transactionsBehind(standing(1)) : 0;
-        // Before the first write, only the leader has a zxid of the new epoch.
-        boolean hasNoWrite = lag < 0
-                && standing.epoch() == standing(1).epoch()
-                && standing.zxid().counter() == 0;
-        if (lag < 0 && !hasNoWrite) {
+        if (lag < 0 && !hasNoWriteInEpoch(standing)) {
             return Message.of("the history of {0} differs from that of zk1", standing);
         }
         return lag <= 0 ? standing.toString() : Message.of("{0} {1} behind", standing, lag);
