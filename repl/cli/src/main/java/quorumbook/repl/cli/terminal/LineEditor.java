@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
@@ -55,8 +57,10 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
         option(Option.COMPLETE_MATCHER_TYPO, false);
         option(Option.HISTORY_REDUCE_BLANKS, false);
         bindCursorKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
-        bindUnknownKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
         keyMaps.values().forEach(LineEditor::unbindBackslashSequences);
+        // This comes last, because listing a map's keys takes a tenth of a second once it has these thousands of
+        // bindings.
+        bindUnknownKeys(Objects.requireNonNull(keyMaps.get(MAIN)));
     }
 
     /**
@@ -101,12 +105,12 @@ class LineEditor extends LineReaderImpl implements ActiveInput, TypedInput {
 
     /** Binds each unknown continuation of a known escape prefix to be skipped. Otherwise JLine would insert the rest as text. */
     private static void bindUnknownKeys(KeyMap<Binding> keys) {
-        List<String> prefixes = keys.getBoundKeys().keySet().stream()
+        Set<String> prefixes = keys.getBoundKeys().keySet().stream()
                 .filter(known -> known.startsWith(KeyMap.esc()))
                 .flatMap(known -> IntStream.range(2, known.length()).mapToObj(end -> known.substring(0, end)))
                 .distinct()
                 .filter(prefix -> KeyReader.isUnfinished(prefix.substring(1)) && !prefix.endsWith(KeyMap.esc()))
-                .toList();
+                .collect(Collectors.toSet());
         for (String prefix : prefixes) {
             for (char next = ' '; next <= '~'; next++) {
                 if (!prefixes.contains(prefix + next)) {
