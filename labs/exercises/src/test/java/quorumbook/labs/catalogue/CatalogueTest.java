@@ -11,8 +11,10 @@ import quorumbook.labs.LabId;
 
 class CatalogueTest {
     @Test
-    void findsALabByItsId() {
-        assertThat(Catalogue.of(LabId.of("zookeeper/tree")).id()).isEqualTo(LabId.of("zookeeper/tree"));
+    void findsEveryLabByItsOwnId() {
+        assertThat(Catalogue.labs())
+                .isNotEmpty()
+                .allSatisfy(lab -> assertThat(Catalogue.find(lab.id())).containsSame(lab));
     }
 
     @Test
