@@ -124,16 +124,18 @@ final class PromptLauncher {
         LogSetup.reportUncaughtTo(message -> terminal.showEvent(Page.of(Span.bad(message))));
         try (InteractiveScreen screen = terminal;
                 AppContext app = startedApp;
-                Workbook workbook = workbookWithJournal(app, content, screen);
+                Workbook workbook = workbookWithJournal(
+                        app, content, screen, playground.isPresent() ? () -> {} : screen::awaitFirstPrompt);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             app.reportTo(workbook.screen());
             prepare(workbook, start);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
             }
-            // Start the warm-up before the page is shown, because the first input has to wait for it, and another core
-            // may be idle.
-            inBackground(() -> warmUp(app, workbook, screen));
+            inBackground(() -> {
+                screen.awaitFirstPrompt();
+                warmUp(app, workbook, screen);
+            });
             Page first = workbook.navigator().resume().then(workbook.quizzes().reminder());
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
@@ -149,7 +151,7 @@ final class PromptLauncher {
     private static int pageOnly(AppContext startedApp, CourseContent content, Prompt.Start start) {
         PageOnlyScreen screen = new PageOnlyScreen(PlainScreen.ofStandardStreams());
         try (AppContext app = startedApp;
-                Workbook workbook = workbookWithJournal(app, content, screen);
+                Workbook workbook = workbookWithJournal(app, content, screen, () -> {});
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
             app.reportTo(workbook.screen());
             prepare(workbook, start);
@@ -168,9 +170,11 @@ final class PromptLauncher {
         }
     }
 
-    private static Workbook workbookWithJournal(AppContext app, CourseContent content, Screen screen) {
+    private static Workbook workbookWithJournal(
+            AppContext app, CourseContent content, Screen screen, Runnable beforeServers) {
         return new Workbook(
                 app, content, screen, Optional.of(Journal.at(app.places().journal())), SEEDS, () -> {
+                    beforeServers.run();
                     removeLeftovers(app, screen);
                     return app.clusters();
                 });

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jline.reader.EndOfFileException;
@@ -32,6 +34,8 @@ import quorumbook.repl.page.look.PageWriter;
  * status.
  */
 public final class InteractiveScreen implements Screen, AutoCloseable {
+    private static final int MAX_WAIT_FOR_PROMPT_MILLIS = 500;
+
     private final Terminal terminal;
     private final Attributes attributesBefore;
     private final DisplayMode displayMode;
@@ -44,6 +48,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final CtrlCHandler ctrlC;
     private final PagedOutput pagedOutput;
     private final Editors editors;
+    private final CountDownLatch firstPrompt = new CountDownLatch(1);
     private volatile Supplier<Optional<RemoteCommands>> remote = Optional::empty;
     private boolean closed;
 
@@ -216,6 +221,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     <T extends ActiveInput & TypedInput> String readLine(T line, String prompt) {
         printer.freshLine();
         line.typeAhead(keys.takeTyped());
+        firstPrompt.countDown();
         try {
             return updater.whileTyping(line, () -> line.read(prompt));
         } finally {
@@ -224,6 +230,19 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             if (line instanceof LineEditor editor) {
                 keys.putBack(editor.takeUnread());
             }
+        }
+    }
+
+    /**
+     * Lets background work wait until the first prompt is being drawn, so that the two do not compete for processors. The wait is short,
+     * because a pager or a first input may come before that prompt.
+     */
+    public void awaitFirstPrompt() {
+        try {
+            var unused = firstPrompt.await(MAX_WAIT_FOR_PROMPT_MILLIS, TimeUnit.MILLISECONDS);
+            firstPrompt.countDown();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
