@@ -6,6 +6,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.text.Texts;
@@ -16,6 +17,9 @@ import quorumbook.labs.text.Texts;
  * @param stallLimit how long a pull may go without progress
  */
 public record ImageStore(Engine engine, Duration stallLimit) {
+    /** The error code of the registry protocol, or the HTTP status, which is all that some engines report. */
+    private static final Pattern RATE_LIMIT = Pattern.compile("(?i)too ?many ?requests");
+
     public ImageStore(Engine engine) {
         this(engine, Duration.ofSeconds(60));
     }
@@ -41,9 +45,19 @@ public record ImageStore(Engine engine, Duration stallLimit) {
         }
         Optional<String> failure = pull(image, progress);
         return find(image)
-                .orElseThrow(() -> new ClusterException(Texts.of(
-                        "Cannot pull {0} ({1}). Try again with quorumbook doctor --pull, or set {2} to a copy of the image.",
-                        image, failure.orElse("the engine ended the pull early"), imageVariable)));
+                .orElseThrow(
+                        () -> pullFailure(image, failure.orElse("the engine ended the pull early"), imageVariable));
+    }
+
+    private static ClusterException pullFailure(String image, String reason, String imageVariable) {
+        if (RATE_LIMIT.matcher(reason).find()) {
+            return new ClusterException(Texts.of(
+                    "Cannot pull {0} ({1}). Docker Hub allows about 100 anonymous pulls in six hours for all machines behind one address. Run docker login, use a registry mirror, or copy the images from another machine with docker save and docker load. {2} can name a copy of the image.",
+                    image, reason, imageVariable));
+        }
+        return new ClusterException(Texts.of(
+                "Cannot pull {0} ({1}). Try again with quorumbook doctor --pull, or set {2} to a copy of the image.",
+                image, reason, imageVariable));
     }
 
     Optional<LocalImage> find(String image) {

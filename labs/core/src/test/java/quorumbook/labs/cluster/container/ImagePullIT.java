@@ -130,6 +130,18 @@ class ImagePullIT {
     }
 
     @Test
+    void onlyARateLimitNamesTheRemediesForARoom() {
+        proxy.set(Fault.REFUSING);
+        assertThatThrownBy(() -> new ImageStore(engine).require(image, SETTING, Progress.silent()))
+                .hasMessageContainingAll("Docker Hub allows", "docker login", "mirror", "docker save");
+
+        proxy.set(Fault.NEEDS_LOGIN);
+        assertThatThrownBy(() -> new ImageStore(engine).require(image, SETTING, Progress.silent()))
+                .hasMessageContaining("Cannot pull")
+                .hasMessageNotContaining("Docker Hub");
+    }
+
+    @Test
     void serversRunAsProcessesUntilTheImageHasArrived() throws Exception {
         Backend backend = backend(RuntimeChoice.AUTO);
         backend.pullRequired(
