@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The address of a Docker engine, taken from the environment or from the usual locations. */
@@ -42,15 +43,22 @@ public sealed interface EngineAddress {
     }
 
     /**
-     * Returns {@code DOCKER_HOST} if it is set. Otherwise returns the current Docker context if its engine is on this machine, or else the
-     * first of the usual sockets that exists.
+     * Returns {@code DOCKER_HOST} if it is set. Otherwise returns the first engine on this machine that Testcontainers' settings, the
+     * current Docker context or the usual sockets lead to.
      */
     static EngineAddress find(Map<String, String> environment) {
+        return find(environment, Path.of(System.getProperty("user.home")));
+    }
+
+    static EngineAddress find(Map<String, String> environment, Path userHome) {
         String dockerHost = environment.getOrDefault("DOCKER_HOST", "");
         if (!dockerHost.isBlank()) {
             return parse(dockerHost.strip(), environment.containsKey("DOCKER_TLS_VERIFY"));
         }
-        Path userHome = Path.of(System.getProperty("user.home"));
+        Optional<EngineAddress> configured = TestcontainersSettings.engine(userHome);
+        if (configured.isPresent()) {
+            return configured.get();
+        }
         List<String> usualAddresses = List.of(
                 "npipe:////./pipe/docker_engine",
                 "unix:///var/run/docker.sock",
@@ -64,11 +72,11 @@ public sealed interface EngineAddress {
                 .orElse(new UnixSocket(Path.of("/var/run/docker.sock")));
     }
 
-    private static boolean existsHere(String host) {
+    static boolean existsHere(String host) {
         return host.matches("(unix|npipe)://.+") && new File(host.substring(host.indexOf("://") + 3)).exists();
     }
 
-    private static EngineAddress parse(String dockerHost, boolean tls) {
+    static EngineAddress parse(String dockerHost, boolean tls) {
         // Do not parse it as a URI: Docker takes the rest as a path, which may have spaces.
         if (dockerHost.startsWith("unix://")) {
             return new UnixSocket(Path.of(dockerHost.substring("unix://".length())));

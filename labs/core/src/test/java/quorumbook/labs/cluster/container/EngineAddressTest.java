@@ -2,10 +2,19 @@ package quorumbook.labs.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EngineAddressTest {
     @Test
@@ -28,6 +37,41 @@ class EngineAddressTest {
         assertThat(EngineAddress.find(Map.of("DOCKER_HOST", "tcp://127.0.0.1:2375"))
                         .isLocal())
                 .isTrue();
+    }
+
+    @Test
+    void followsTestcontainersSettingsToAnEngineThatIsRunning(@TempDir Path home) throws IOException {
+        Path socket = Files.createFile(home.resolve("engine.sock"));
+        Properties settings = new Properties();
+        settings.setProperty("docker.host", "unix://" + socket);
+        try (ServerSocket desktop = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
+                OutputStream out = Files.newOutputStream(home.resolve(".testcontainers.properties"))) {
+            settings.setProperty("tc.host", "tcp://127.0.0.1:" + desktop.getLocalPort());
+            settings.store(out, "as Testcontainers writes it, with escaped colons");
+
+            assertThat(EngineAddress.find(Map.of(), home))
+                    .isEqualTo(new EngineAddress.Tcp("127.0.0.1", desktop.getLocalPort()));
+            assertThat(EngineAddress.find(Map.of("DOCKER_HOST", "unix:///chosen"), home)
+                            .uri())
+                    .hasToString("unix:///chosen");
+        }
+
+        assertThat(EngineAddress.find(Map.of(), home)).isEqualTo(new EngineAddress.UnixSocket(socket));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "docker.host=tcp://build.example:2375",
+                "docker.host=unix:///gone.sock",
+                "tc.host=not a URI",
+                "docker.host="
+            })
+    void skipsAnEngineOfTestcontainersThatCannotBeUsed(String setting, @TempDir Path home) throws IOException {
+        EngineAddress withoutSettings = EngineAddress.find(Map.of(), home);
+        Files.writeString(home.resolve(".testcontainers.properties"), setting);
+
+        assertThat(EngineAddress.find(Map.of(), home)).isEqualTo(withoutSettings);
     }
 
     @Test
