@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -55,6 +56,11 @@ public interface Backend {
     /** Why {@code --runtime auto} skips this backend although it is available. A learner can still select it by name. */
     default Optional<String> reasonToAvoid() {
         return Optional.empty();
+    }
+
+    /** Returns a variant of this backend that knows what earlier runs have learned about this machine, and stored in the state folder. */
+    default Backend withState(Path state) {
+        return this;
     }
 
     /** The faults that this backend can inject into the nodes of a cluster with this spec. */

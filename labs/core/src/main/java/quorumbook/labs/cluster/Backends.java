@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,11 @@ public final class Backends {
         ServiceLoader.load(Backend.class, Backends.class.getClassLoader()).forEach(all::add);
         all.sort(Comparator.comparing(Backend::name));
         return all;
+    }
+
+    /** Every backend, {@linkplain Backend#withState with} what earlier runs have stored in this state folder. */
+    public static List<Backend> all(Path state) {
+        return all().stream().map(backend -> backend.withState(state)).toList();
     }
 
     /** The backend of that name, {@code "processes"} or {@code "containers"}, if there is one. */

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
@@ -161,15 +162,27 @@ final class FallbackBackend implements Backend {
 
     private void switchOver(Set<Software> software, RuntimeException failure) {
         LoggerFactory.getLogger(FallbackBackend.class).info("{} cannot run as {}", software, preferred.name(), failure);
+        if (failure instanceof PortsUnreachable) {
+            // The other kinds of server would fail in the same way, and the learner needs only one message.
+            Stream.of(Software.values())
+                    .filter(each -> !software.contains(each) && fallback.canRun(each))
+                    .forEach(state.failedSoftware::add);
+        }
         for (Software each : software) {
             if (fallback.canRun(each) && state.failedSoftware.add(each)) {
                 state.usedFallback = true;
                 state.fallbackOnFirstFailure.complete(fallback);
-                onFallback.accept(Texts.of(
-                        "{0} servers now run as processes until you restart Quorumbook. {1}",
-                        productName(each), failure.getMessage()));
+                onFallback.accept(switchNotice(each, failure));
             }
         }
+    }
+
+    private static String switchNotice(Software software, RuntimeException failure) {
+        return failure instanceof PortsUnreachable
+                ? Texts.of("From now on, servers run as processes. {0}", failure.getMessage())
+                : Texts.of(
+                        "{0} servers now run as processes until you restart Quorumbook. {1}",
+                        productName(software), failure.getMessage());
     }
 
     private static String productName(Software software) {

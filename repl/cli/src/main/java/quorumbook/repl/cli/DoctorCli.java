@@ -69,19 +69,21 @@ final class DoctorCli implements Callable<Integer> {
         Page.Builder page = Page.builder();
         List<Finding> machine = MachineChecks.examine(folders);
         show(page, "this machine", machine);
-        for (Backend backend : Backends.all()) {
+        List<Backend> backends = Backends.all(folders.state());
+        for (Backend backend : backends) {
             List<Finding> findings = new ArrayList<>(backend.examine());
             if (backend.availability() instanceof Availability.Unavailable unavailable) {
                 findings.add(new Finding(Level.BAD, Texts.of(backend.name()), unavailable.why(), unavailable.remedy()));
             }
             show(page, Texts.of("servers as {0}", Texts.of(backend.name())), findings);
         }
-        int code = appendConclusion(page, machine, choice);
+        int code = appendConclusion(page, machine, choice, backends);
         screen.show(page.build());
         return code;
     }
 
-    private static int appendConclusion(Page.Builder page, List<Finding> machine, RuntimeChoice choice) {
+    private static int appendConclusion(
+            Page.Builder page, List<Finding> machine, RuntimeChoice choice, List<Backend> backends) {
         List<String> bad = machine.stream()
                 .filter(finding -> finding.level() == Level.BAD)
                 .map(Finding::subject)
@@ -91,7 +93,7 @@ final class DoctorCli implements Callable<Integer> {
             return Quorumbook.INFRASTRUCTURE_FAILURE;
         }
         try {
-            Backends.Chosen chosen = Backends.choose(choice);
+            Backends.Chosen chosen = Backends.choose(choice, backends);
             page.line(
                     Span.good(Texts.of(
                             "Labs can run here, with servers as {0}. ",

@@ -113,8 +113,8 @@ public final class AppContext implements AutoCloseable {
      */
     public synchronized Backends.Chosen chosenRuntime() {
         if (chosenRuntime.isEmpty()) {
-            chosenRuntime = Optional.of(
-                    Backends.chooseWithFallback(choice, Backends.all(), message -> noticeListener.accept(message)));
+            chosenRuntime = Optional.of(Backends.chooseWithFallback(
+                    choice, Backends.all(run.state()), message -> noticeListener.accept(message)));
         }
         return chosenRuntime.get();
     }

@@ -1,7 +1,9 @@
 package quorumbook.labs.cluster.container;
 
 import com.github.dockerjava.api.exception.DockerException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,8 +29,10 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Finding;
+import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.cluster.PortsUnreachable;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
@@ -42,10 +46,12 @@ import quorumbook.labs.text.Texts;
 public final class ContainerBackend implements Backend {
     static final String NAME = "containers";
     private static final Logger LOG = LoggerFactory.getLogger(ContainerBackend.class);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
     private static final AtomicBoolean RYUK_REQUESTED = new AtomicBoolean();
 
     private final Map<String, String> environment;
     private final ClientPorts clientPorts;
+    private final Optional<Path> state;
     /** The kinds of server that have already started on this engine and answered on their ports. */
     private final Set<Software> verifiedSoftware = ConcurrentHashMap.newKeySet();
 
@@ -57,17 +63,23 @@ public final class ContainerBackend implements Backend {
     }
 
     ContainerBackend(Map<String, String> environment) {
-        this(environment, ClientPorts.RANDOM);
+        this(environment, ClientPorts.RANDOM, Optional.empty());
     }
 
-    private ContainerBackend(Map<String, String> environment, ClientPorts clientPorts) {
+    private ContainerBackend(Map<String, String> environment, ClientPorts clientPorts, Optional<Path> state) {
         this.environment = Map.copyOf(environment);
         this.clientPorts = clientPorts;
+        this.state = state;
     }
 
     @Override
     public Backend onStandardPorts() {
-        return new ContainerBackend(environment, ClientPorts.STANDARD);
+        return new ContainerBackend(environment, ClientPorts.STANDARD, state);
+    }
+
+    @Override
+    public Backend withState(Path folder) {
+        return new ContainerBackend(environment, clientPorts, Optional.of(folder));
     }
 
     @Override
@@ -87,12 +99,40 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public Optional<String> reasonToAvoid() {
-        return new EngineCheck(address(), images()).reasonToAvoid();
+        return portFailureDate()
+                .map(date -> Texts.of(
+                        "the ports of containers could not be reached on {0}; quorumbook doctor tries again", date))
+                .or(() -> new EngineCheck(address(), images()).reasonToAvoid());
     }
 
     @Override
     public List<Finding> examine() {
-        return new EngineCheck(address(), images()).findings();
+        List<Finding> findings = new ArrayList<>(new EngineCheck(address(), images()).findings());
+        portFailureDate().ifPresent(date -> findings.add(retryPorts(date)));
+        return findings;
+    }
+
+    private Optional<String> portFailureDate() {
+        return state.flatMap(folder -> new PortFailureRecord(folder, address()).date());
+    }
+
+    private Finding retryPorts(String date) {
+        String subject = Texts.of("ports of containers");
+        Software software =
+                Stream.of(Software.values()).filter(this::canRun).findFirst().orElse(Software.ZOOKEEPER);
+        try (Run run = Run.begin(state.orElseThrow())) {
+            bringUp(smallestSpec(software), run, RETRY_TIMEOUT, Progress.silent(), temporary -> {})
+                    .close();
+            return new Finding(Level.GOOD, subject, Texts.of("could not be reached on {0}, and answer now", date), "");
+        } catch (ClusterException e) {
+            return new Finding(
+                    Level.NOTE,
+                    subject,
+                    Texts.of(
+                            "could not be reached on {0}, so servers run as processes. A new try has failed too.",
+                            date),
+                    String.valueOf(e.getMessage()));
+        }
     }
 
     @Override
@@ -141,18 +181,36 @@ public final class ContainerBackend implements Backend {
             ClusterSpec spec, Run run, Duration timeout, Progress progress, Consumer<Cluster> onLaunched) {
         Set<Software> software = spec.software();
         if (spec.initially() == Initially.RUNNING) {
-            Cluster cluster = Backend.super.bringUp(spec, run, timeout, progress, onLaunched);
+            Cluster cluster = Backend.super.bringUp(
+                    spec, run, timeout, progress, onLaunched.andThen(launched -> requireReachablePorts(launched, run)));
+            new PortFailureRecord(run.state(), address()).forget();
             verifiedSoftware.addAll(software);
             return cluster;
         }
         for (Software each : software) {
             if (!(spec instanceof HandInstalled) && !verifiedSoftware.contains(each)) {
-                ClusterSpec smallest =
-                        each == Software.ZOOKEEPER ? Ensemble.standalone() : CdsVolumes.trainingSpec(each);
-                bringUp(smallest, run, timeout, progress, temporary -> {}).close();
+                bringUp(smallestSpec(each), run, timeout, progress, temporary -> {})
+                        .close();
             }
         }
         return Backend.super.bringUp(spec, run, timeout, progress, onLaunched);
+    }
+
+    /** Only the first cluster is checked. Without this, unreachable ports would show only when its start times out. */
+    private void requireReachablePorts(Cluster cluster, Run run) {
+        if (verifiedSoftware.isEmpty()
+                && cluster instanceof DriverCluster launched
+                && launched.driver() instanceof ContainerDriver driver
+                && driver.portCheck().isUnreachable()) {
+            new PortFailureRecord(run.state(), address()).remember();
+            throw new PortsUnreachable(
+                    Texts.of(
+                            "Containers start, but this machine cannot connect to their ports on 127.0.0.1. A firewall or a VPN may block them. Once that is repaired, run quorumbook doctor."));
+        }
+    }
+
+    private static ClusterSpec smallestSpec(Software software) {
+        return software == Software.ZOOKEEPER ? Ensemble.standalone() : CdsVolumes.trainingSpec(software);
     }
 
     /**

@@ -12,6 +12,7 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Together;
 import quorumbook.labs.cluster.driver.ClusterDriver;
 import quorumbook.labs.cluster.driver.FileDriver;
@@ -46,6 +47,17 @@ final class ContainerDriver implements ClusterDriver {
                     conditions.expectUp(node);
                     return node;
                 });
+    }
+
+    /** Checks the last server or broker. With Kafka on ZooKeeper that is a broker, whose client port no other node uses. */
+    PortCheck portCheck() {
+        NodeId last = spec().nodes().stream()
+                .filter(node -> node.duty() != NodeSpec.Duty.CONTROLLER)
+                .map(NodeSpec::id)
+                .filter(id -> !spec().isSpare(id))
+                .reduce((first, second) -> second)
+                .orElseThrow();
+        return new PortCheck(resources.node(last), client(last));
     }
 
     /** Verifies that Docker can publish the ports of nodes that are not started yet; see {@link ContainerNode#tryPorts}. */

@@ -2,7 +2,10 @@ package quorumbook.labs.cluster.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.AsyncDockerCmd;
+import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import java.io.ByteArrayOutputStream;
@@ -48,23 +51,44 @@ record ContainerReader(Engine engine, String container, String displayName) {
 
     /** The last lines of the container's standard output and standard error. */
     List<String> log(int lines) {
+        return collect(
+                        Texts.of("reading the server log of {0}", displayName),
+                        docker -> docker.logContainerCmd(container)
+                                .withStdOut(true)
+                                .withStdErr(true)
+                                .withTail(lines))
+                .lines()
+                .toList();
+    }
+
+    /** Runs a command in the container, and returns its standard output. Empty if the container is not running. */
+    String outputOf(String... command) {
+        try {
+            return collect(
+                    Texts.of("looking at {0}", displayName),
+                    docker -> docker.execStartCmd(docker.execCreateCmd(container)
+                            .withCmd(command)
+                            .withAttachStdout(true)
+                            .exec()
+                            .getId()));
+        } catch (DockerException e) {
+            return "";
+        }
+    }
+
+    private String collect(String activity, Function<DockerClient, AsyncDockerCmd<?, Frame>> request) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        return engine.call(Texts.of("reading the server log of {0}", displayName), docker -> {
+        return engine.call(activity, docker -> {
             try (ResultCallback.Adapter<Frame> frames = new FrameCollector(bytes)) {
-                // Wait without a timeout, because a partial log would mislead the caller. engine.call() has its own
+                // Wait without a timeout, because partial output would mislead the caller. engine.call() has its own
                 // timeout, and then throws.
-                docker.logContainerCmd(container)
-                        .withStdOut(true)
-                        .withStdErr(true)
-                        .withTail(lines)
-                        .exec(frames)
-                        .awaitCompletion();
+                request.apply(docker).exec(frames).awaitCompletion();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return bytes.toString(UTF_8).lines().toList();
+            return bytes.toString(UTF_8);
         });
     }
 

@@ -194,6 +194,10 @@ public final class DriverCluster implements Cluster {
         }
     }
 
+    public ClusterDriver driver() {
+        return driver;
+    }
+
     public Resources machineResources() {
         return driver.machineResources();
     }

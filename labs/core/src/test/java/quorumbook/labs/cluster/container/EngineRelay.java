@@ -1,5 +1,6 @@
 package quorumbook.labs.cluster.container;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class EngineRelay implements AutoCloseable {
     private final ServerSocketChannel door;
     private final Path engine;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean misdirectsPorts;
     private volatile String refusal = "";
     private volatile Predicate<String> isRefused = request -> false;
 
@@ -54,6 +56,11 @@ public final class EngineRelay implements AutoCloseable {
         isRefused = Pattern.compile("^POST \\S*/containers/(\\w+/)?" + verb).asPredicate();
     }
 
+    /** From now on, new containers get other host ports than they ask for, so connections to those do not reach them. */
+    public void misdirectPorts(boolean on) {
+        misdirectsPorts = on;
+    }
+
     /** From now on nobody answers. */
     public void cut() throws IOException {
         door.close();
@@ -82,6 +89,13 @@ public final class EngineRelay implements AutoCloseable {
                 from.write(UTF_8.encode("HTTP/1.1 500 Error\r\nConnection: close\r\nContent-Length: " + refusal.length()
                         + "\r\n\r\n" + refusal));
                 return;
+            }
+            if (misdirectsPorts) {
+                // The port 0 lets the engine choose, and the request keeps its length.
+                String request = ISO_8859_1.decode(bytes).toString();
+                bytes.clear()
+                        .put(ISO_8859_1.encode(request.replaceAll("(?<=HostPort\":\")\\d{5}", "00000")))
+                        .flip();
             }
             while (bytes.hasRemaining()) {
                 to.write(bytes);
