@@ -130,8 +130,13 @@ public interface Backend {
 
     /** Creates CDS archives in the background, which make later starts faster. They are optional, so a failure never prevents a start. */
     default void warmUp(Run run) {
+        warmInBackground(() -> warm(run));
+    }
+
+    /** Runs this training on a thread with the lowest priority, unless the user has turned training off. */
+    static void warmInBackground(Runnable training) {
         if (!"off".equals(System.getenv("QUORUMBOOK_TRAINING"))) {
-            DaemonThreads.start("quorumbook-warm-up", () -> warm(run)).setPriority(Thread.MIN_PRIORITY);
+            DaemonThreads.start("quorumbook-warm-up", training).setPriority(Thread.MIN_PRIORITY);
         }
     }
 

@@ -71,6 +71,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
                         .withLabels(labels.ofOwner())
                         .exec());
         try (ContainerDriver driver = launch.begin(ClientPorts.RANDOM)) {
+            driver.lowerPriority();
             new DriverCluster(driver).awaitReady(READY_TIMEOUT, Progress.silent());
             driver.stopWith(writingNode(software).id(), node -> node.stop(STOP_TIMEOUT_SECONDS));
         }

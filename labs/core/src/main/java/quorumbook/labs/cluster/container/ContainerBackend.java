@@ -55,6 +55,7 @@ public final class ContainerBackend implements Backend {
     /** The kinds of server that have already started on this engine and answered on their ports. */
     private final Set<Software> verifiedSoftware = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean trainsAfterStarts;
     private Optional<Engine> connectedEngine = Optional.empty();
 
     /** Configured by this program's environment and system properties. */
@@ -184,7 +185,9 @@ public final class ContainerBackend implements Backend {
             Cluster cluster = Backend.super.bringUp(
                     spec, run, timeout, progress, onLaunched.andThen(launched -> requireReachablePorts(launched, run)));
             new PortFailureRecord(run.state(), address()).forget();
-            verifiedSoftware.addAll(software);
+            if (verifiedSoftware.addAll(software) && trainsAfterStarts) {
+                trainInBackground(run);
+            }
             return cluster;
         }
         for (Software each : software) {
@@ -288,6 +291,19 @@ public final class ContainerBackend implements Backend {
     @Override
     public Optional<Rival> rival() {
         return KafkaContainerBaseline.find(images().kafka());
+    }
+
+    /** A training cluster is as heavy as a lesson's. So a kind of server is trained only once this run has started one, and it is ready. */
+    @Override
+    public void warmUp(Run run) {
+        trainsAfterStarts = true;
+        if (!verifiedSoftware.isEmpty()) {
+            trainInBackground(run);
+        }
+    }
+
+    private void trainInBackground(Run run) {
+        Backend.warmInBackground(() -> warm(run, Set.copyOf(verifiedSoftware)));
     }
 
     @Override

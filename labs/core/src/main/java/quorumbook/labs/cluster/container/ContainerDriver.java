@@ -49,6 +49,11 @@ final class ContainerDriver implements ClusterDriver {
                 });
     }
 
+    /** Lets other containers have the processors first. */
+    void lowerPriority() {
+        resources.nodes().forEach(ContainerNode::lowerPriority);
+    }
+
     /** Checks the last server or broker. With Kafka on ZooKeeper that is a broker, whose client port no other node uses. */
     PortCheck portCheck() {
         NodeId last = spec().nodes().stream()

@@ -25,6 +25,7 @@ import quorumbook.labs.text.Texts;
 public record ContainerNode(
         Engine engine, Labels labels, ContainerSpec containerSpec, String name, String containerId) {
     private static final int STOP_TIMEOUT_SECONDS = 10;
+    private static final int MIN_CPU_SHARES = 2;
     private static final Map<String, String> BOUNDED_LOG = Map.of("max-size", "8m", "max-file", "2");
 
     /** Creates the container, connects it to the networks for clients and for peers, and copies its files in. Does not start it. */
@@ -149,6 +150,14 @@ public record ContainerNode(
 
     void resume() {
         execute("resuming", docker -> docker.unpauseContainerCmd(containerId).exec());
+    }
+
+    void lowerPriority() {
+        execute(
+                "starting",
+                docker -> docker.updateContainerCmd(containerId)
+                        .withCpuShares(MIN_CPU_SHARES)
+                        .exec());
     }
 
     void copyFilesIn(Map<String, byte[]> files) {

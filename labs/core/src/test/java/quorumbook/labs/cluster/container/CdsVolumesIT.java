@@ -1,6 +1,7 @@
 package quorumbook.labs.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
@@ -44,6 +47,33 @@ class CdsVolumesIT {
             assertThat(memoryOfAServer(run)).contains(ImageLayout.ARCHIVE);
             new CdsVolumes(engine, Labels.of(run), ImageInfoCache.of(run)).removeUnused(Set.of());
         }
+    }
+
+    @Test
+    void onlyAKindOfServerThatHasStartedIsTrained() throws Exception {
+        assumeFalse("off".equals(System.getenv("QUORUMBOOK_TRAINING")), "training is turned off");
+        try (Run run = Run.begin(state)) {
+            CdsVolumes archives = new CdsVolumes(engine, Labels.of(run), ImageInfoCache.of(run));
+            Images images = Images.configured(System.getenv(), name -> Optional.empty());
+            backend.warmUp(run);
+            assertThat(isTraining()).isFalse();
+
+            backend.bringUp(Ensemble.standalone(), run, Duration.ofMinutes(2), Progress.silent(), launched -> {})
+                    .close();
+
+            assertThat(Eventually.holds(Duration.ofMinutes(5), () -> !isTraining()))
+                    .isTrue();
+            assertThat(images.all())
+                    .filteredOn(name ->
+                            archives.exists(new ImageStore(engine).find(name).orElseThrow()))
+                    .containsExactly(images.zookeeper());
+            archives.removeUnused(Set.of());
+        }
+    }
+
+    private static boolean isTraining() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> thread.getName().equals("quorumbook-warm-up"));
     }
 
     /** What the JVM of a fresh server has mapped into its memory. */
