@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.course.CourseContent;
@@ -67,6 +68,21 @@ class JobsIT extends AtThePrompt {
     void inAScriptKillMeansTheServer() {
         type("/goto java-client");
         assertThat(type("Thread.sleep(Long.MAX_VALUE) &\n/kill 1")).contains("Job 1 runs", "zk1 killed");
+    }
+
+    @Test
+    @Tag("ci")
+    void aCheckEndsAllJobsBeforeItsVerdictAndSoDoesAReset() {
+        String job = "Thread.sleep(Long.MAX_VALUE) &\n";
+        type("/goto java-client");
+        assertThat(type(job + job + "/jobs")).contains("[1] Thread.sleep", "[2] Thread.sleep");
+
+        assertThat(type("/check")).containsSubsequence("Job 1 has ended.", "Job 2 has ended.", "Not yet.");
+        assertThat(type("/jobs")).contains("No job is running");
+
+        assertThat(type(job + "/jobs")).contains("] Thread.sleep");
+        type("/reset");
+        assertThat(type("/jobs")).contains("No job is running");
     }
 
     private void sitDownToAnswer(String... answers) {
