@@ -65,6 +65,31 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
+    void theLaterOfTheTermsExtensionAndMoodlesCounts() throws Exception {
+        Files.writeString(served.term, """
+                assignments:
+                  - name: week-1
+                    exercises: [tree]
+                    due: 2026-03-02 23:59 Europe/Berlin
+                    late: 10% per day
+                    extensions: {Ana: 2026-03-03 12:00, Ben: 2026-03-05 12:00, Cy: 2026-03-03 12:00, Dee: 2026-03-05 12:00}
+                """);
+        String extension =
+                "\"" + SUBMITTED + " - Extension granted until: %s, 12:00 PM\",\"Monday, 2 March 2026, 11:59 PM\"";
+        String override = SUBMITTED + ",\"%s, 12:00 PM\"";
+        worksheet(
+                "Due date,",
+                row(1, "Ana", extension.formatted("Thursday, 5 March 2026"), LATE),
+                row(2, "Ben", extension.formatted("Tuesday, 3 March 2026"), LATE),
+                row(3, "Cy", override.formatted("Thursday, 5 March 2026"), LATE),
+                row(4, "Dee", override.formatted("Tuesday, 3 March 2026"), LATE));
+
+        grade(download("a", file("Ana_1", 5), file("Ben_2", 5), file("Cy_3", 5), file("Dee_4", 5)), "tree");
+
+        assertThat(points("tree")).containsExactly("Ana 10", "Ben 10", "Cy 10", "Dee 10");
+    }
+
+    @Test
     void aDraftIsOpenAndShownUntilItIsSubmitted() throws Exception {
         Path download = download("a", file("Ana_1", 4) + " my draft");
         worksheet("", row(1, "Ana", "Draft (not submitted)", PUNCTUAL));

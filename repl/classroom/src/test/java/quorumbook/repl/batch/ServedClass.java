@@ -42,6 +42,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     List<String> formats = List.of();
     List<Integer> withdrawn = List.of();
     boolean acceptsChanges;
+    boolean isOneSubmissionPerPath;
     private GradeRun run;
     private Store store;
     private MarkingServer server;
@@ -65,7 +66,7 @@ final class ServedClass implements GradeOptions, AutoCloseable {
                 given,
                 isWorksheet ? List.of(roster) : List.of(),
                 withdrawn,
-                false,
+                isOneSubmissionPerPath,
                 out,
                 exercises,
                 Files.exists(term) ? Term.read(term, BOOK.exerciseIds()) : Term.NONE,

@@ -35,6 +35,7 @@ import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
+import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.report.Handmade;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -99,6 +100,39 @@ class TermGradingTest {
         handIn("Ana Ruiz", 5);
         handIn("21002", 5);
         assertThat(grade()).containsExactly(ana, ben);
+    }
+
+    /** The extension by name ends on the 6th, and the work arrives on the 8th. */
+    @ParameterizedTest
+    @CsvSource({"5, 8", "7, 9"})
+    void theLaterOfTwoExtensionsInTheTermsFileCounts(int dayById, String points) throws Exception {
+        Files.writeString(termFile, Files.readString(termFile) + "      21002: 2097-03-0%d 23:59\n".formatted(dayById));
+        classroom.clock.advance(Duration.ofDays(4));
+        handIn("Ana Ruiz", 5);
+        handIn("Ben Okafor", 5);
+
+        assertThat(grade()).containsExactly("6", points);
+    }
+
+    /** The term's extension ends on the 6th, and the work arrives on the 9th. */
+    @ParameterizedTest
+    @CsvSource({"4, 5, 7", "4, 7, 8", "8, 7, 9"})
+    void theLatestOfTheTermsExtensionAndGradescopesDueTimesCounts(int classDay, int ownDay, String points)
+            throws Exception {
+        try (ServedClass autograder = new ServedClass(temp, TREE)) {
+            Files.delete(rosterFile);
+            autograder.isOneSubmissionPerPath = true;
+            autograder.given = List.of(download("tree.jsh", 5));
+            AtomicFiles.write(
+                    out.resolve("gradescope").resolve(GradescopeMetadata.FILE), """
+                    {"created_at": "2097-03-09T12:00:00+01:00", "assignment": {"due_date": "2097-03-0%dT23:59:00+01:00"},
+                     "users": [{"name": "Ben Okafor", "assignment": {"due_date": "2097-03-0%dT23:59:00+01:00"}}]}
+                    """.formatted(classDay, ownDay));
+
+            assertThat(autograder.grade().scores().grades().results())
+                    .extracting(each -> Score.of(each).shortText())
+                    .containsExactly(points);
+        }
     }
 
     @Test
