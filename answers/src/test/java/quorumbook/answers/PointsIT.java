@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Folders;
@@ -40,6 +42,10 @@ class PointsIT {
 
     private static final Map<String, String> POINTS_OF_WRONG_ANSWERS = Map.ofEntries(
             Map.entry("kafka/n-minus-one/leaves-a-broker-down", "9"),
+            Map.entry("kafka/unclean-election/leaves-the-old-leader-down", "9"),
+            Map.entry("kafka/crash-recovery/leaves-a-broker-down", "9.5"),
+            Map.entry("kafka/maintenance/leaves-the-last-broker-down", "8.33"),
+            Map.entry("kafka/failing-writes/leaves-the-application-stopped", "7.5"),
             Map.entry("kafka/min-in-sync/omits-a-prediction", "8"),
             Map.entry("kafka/growing-lag/leaves-the-application-stopped", "7.5"),
             Map.entry("kafka/listeners/does-not-restart", "7.5"),
@@ -64,8 +70,17 @@ class PointsIT {
             Map.entry("kafka/dead-letters/gives-the-next-offset", "7"),
             Map.entry("kafka/transactions/sends-the-records-own-offset", "8.33"));
 
-    private static final List<String> WITHOUT_LAST_STEP =
-            List.of("zookeeper/missing-server/does-not-start-the-server", "kafka/n-minus-one/leaves-a-broker-down");
+    private static final List<String> WITHOUT_LAST_STEP = List.of(
+            "kafka/crash-recovery/leaves-a-broker-down",
+            "kafka/failing-writes/leaves-the-application-stopped",
+            "kafka/growing-lag/leaves-the-application-stopped",
+            "kafka/listeners/does-not-restart",
+            "kafka/maintenance/leaves-the-last-broker-down",
+            "kafka/n-minus-one/leaves-a-broker-down",
+            "kafka/unclean-election/leaves-the-old-leader-down",
+            "zookeeper/first-watch/creates-the-znode-to-watch-it",
+            "zookeeper/missing-server/does-not-start-the-server",
+            "zookeeper/on-disk/does-not-start-the-server");
 
     private record Submission(Lab lab, String name, String text, String points) {
         boolean isInGate() {
@@ -77,6 +92,18 @@ class PointsIT {
     @Tag("ci")
     Stream<DynamicTest> aForgottenLastStepKeepsThePointsForTheWorkBeforeIt() throws Exception {
         return tests(Submission::isInGate);
+    }
+
+    @Test
+    @Tag("ci")
+    void everyLastStepHasAnAnswerThatForgetsIt() throws IOException {
+        for (Lab lab : Answers.selectedLabs()) {
+            Path source =
+                    Answers.EXERCISE_SOURCES.resolve(lab.getClass().getName().replace('.', '/') + ".java");
+            assertThat(wrongAnswers(lab).anyMatch(Submission::isInGate))
+                    .as("WITHOUT_LAST_STEP has an answer to %s", lab.id())
+                    .isEqualTo(Files.readString(source).contains(".lastStep("));
+        }
     }
 
     @TestFactory
@@ -192,5 +219,9 @@ class PointsIT {
         assertThat(result.verdict()).as("%s", result).isEqualTo(Outcome.FAIL);
         assertThat(points.open()).as("%s", result.checks()).isEqualByComparingTo(BigDecimal.ZERO);
         assertThat(points.earned()).as("%s", result.checks()).isEqualByComparingTo(submission.points());
+        if (submission.isInGate()) {
+            // The points alone do not show whether a safety check was judged.
+            assertThat(result.checks()).noneMatch(check -> check.verdict() == Outcome.SKIPPED);
+        }
     }
 }
