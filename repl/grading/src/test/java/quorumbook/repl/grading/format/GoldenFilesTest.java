@@ -18,8 +18,9 @@ import quorumbook.repl.grading.rubric.Scored;
 
 /** Every format of every kind of result, as somebody has read and approved it: {@code -Dapprove=true} writes what is seen now. */
 class GoldenFilesTest {
-    private static final Path APPROVED =
-            Path.of("src", "test", "resources", "quorumbook", "repl", "grading", "format", "golden");
+    private static final Path APPROVED = Path.of(
+            System.getProperty("quorumbook.home"),
+            "repl/grading/src/test/resources/quorumbook/repl/grading/format/golden");
     private static final Pattern STYLE = Pattern.compile("<style>[^<]*</style>\n");
     private static final Pattern BLOCK = Pattern.compile(
             "\\n*(?=<(article|details|div|dl|h1|h2|h3|header|li|nav|ol|p|section|span class=.share|table|td|th|tr|ul)\\b)");
