@@ -14,11 +14,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.history.Sentence;
+import quorumbook.repl.grading.report.Handmade;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.DeclaredChecks;
 import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
 import tools.jackson.databind.JsonNode;
 
 class GradescopeTest {
+    private static final Rubric RUBRIC = Rubric.defaults(Map.of());
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -193,6 +200,60 @@ class GradescopeTest {
         assertThat(results(Case.UNKNOWN).path("score").decimalValue()).isEqualByComparingTo("7.33");
         assertThat(results(Case.OURS).at("/tests/1/extra_data/check").asString())
                 .isEqualTo("in-order");
+    }
+
+    @Test
+    void aPreviousScoreFillsOnlyTheCheckThatIsOpenNow() throws IOException {
+        before("""
+                {"previous_submissions": [{"results": {"tests": [
+                  {"name": "kafka/acks: a", "score": 5, "extra_data": {"check": "a"}},
+                  {"name": "kafka/acks: b", "score": 1, "extra_data": {"check": "b"}}]}}, {"results": {}}]}
+                """);
+        Handmade stopped =
+                new Handmade("ada", "kafka/acks").fail("a", "yes", "no").missing(1);
+        Handmade withoutCheckA = new Handmade("ada", "kafka/acks").unknown("b", "busy");
+
+        assertThat(results(RUBRIC.scored(stopped.done())).path("score").decimalValue())
+                .isEqualByComparingTo("1");
+        assertThat(results(RUBRIC.scored(withoutCheckA.done())).path("score").decimalValue())
+                .isEqualByComparingTo("1");
+    }
+
+    @Test
+    void theScoreIncludesTheLatePenalty() throws IOException {
+        Scored full = RUBRIC.scored(
+                new Handmade("ada", "kafka/acks").pass("a").pass("b").done());
+
+        JsonNode late = results(new Scored(full.result(), full.points().reducedBy(20), Adjustment.NONE));
+
+        assertThat(late.path("score").decimalValue()).isEqualByComparingTo("8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMarkReplacesTheScoreAndLeavesTheMaximum(boolean handedIn) throws IOException {
+        AttemptResult passed =
+                new Handmade("ada", "kafka/acks").pass("a").pass("b").done();
+        AttemptResult result = handedIn
+                ? passed
+                : passed.withoutRun("ada", "id", 0, AttemptResult.NOTHING_HANDED_IN, AttemptResult.Blame.LEARNER);
+
+        JsonNode marked = results(new Scored(
+                result,
+                RUBRIC.score(result).setTo(new BigDecimal("7")),
+                Adjustment.NONE.with(Sentence.of("Marked."), Adjustment.Flag.OVERRIDDEN)));
+
+        assertThat(marked.path("score").decimalValue()).isEqualByComparingTo("7");
+        assertThat(marked.path("tests")
+                        .valueStream()
+                        .mapToDouble(test -> test.path("max_score").asDouble(0))
+                        .sum())
+                .isEqualTo(10);
+    }
+
+    private JsonNode results(Scored scored) throws IOException {
+        return JsonText.MAPPER.readTree(
+                Written.by("gradescope", folder, List.of(scored)).only("results.json"));
     }
 
     private JsonNode results(Case each) throws IOException {

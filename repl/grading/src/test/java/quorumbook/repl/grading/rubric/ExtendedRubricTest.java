@@ -38,6 +38,19 @@ class ExtendedRubricTest {
     }
 
     @Test
+    void afterAFailedCheckItsPointsAreLostAlthoughAnotherCheckIsOpen() throws IOException {
+        Rubric rubric = Rubric.read(
+                Files.writeString(
+                        folder.resolve("rubric.yaml"), "exercises: {zookeeper/lock: {checks: {extended: 2}}}"),
+                Map.of(LOCK, new DeclaredChecks(List.of("a", "b", "c"), Set.of(), true)));
+
+        Scored scored = rubric.scored(
+                Attempts.of(check("a", Outcome.PASS), check("b", Outcome.UNKNOWN), check("c", Outcome.FAIL)));
+
+        assertPoints(scored, "2", "2");
+    }
+
+    @Test
     void withAShareItCountsLikeAnyCheck() throws IOException {
         Rubric rubric = rubric(WITH_POINTS);
 

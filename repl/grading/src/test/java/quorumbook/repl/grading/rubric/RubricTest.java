@@ -34,6 +34,24 @@ class RubricTest {
     }
 
     @Test
+    void aStoredPassKeepsItsPointsWhenTheRubricNamesACheckThatWasAddedLater() {
+        ExerciseRubric lock = new ExerciseRubric(of("10"), Map.of("added", ExerciseRubric.Share.EQUAL));
+
+        Points points = new Rubric(of("10"), Map.of("zookeeper/lock", lock)).score(Attempts.of(check("a", PASS)));
+
+        assertThat(points.earned()).isEqualTo(of("10.00"));
+    }
+
+    @Test
+    void aCheckThatTheLearnerKeptFromRunningIsNotOpen() {
+        Points points = PLAIN.score(
+                Attempts.of(2, Optional.of("stopped"), Blame.LEARNER, check("a", PASS), check("b", Outcome.SKIPPED)));
+
+        assertThat(points.earned()).isEqualTo(of("5.00"));
+        assertThat(points.open()).isEqualTo(of("0.00"));
+    }
+
+    @Test
     void whoReachesAllAndBreaksNothingEarnsAll() {
         Points points = WITH_SAFETY.score(Attempts.of(check("kept", PASS), check("a", PASS), check("b", PASS)));
 
