@@ -104,6 +104,19 @@ class CountedWorkTest extends WeeklyClass {
         assertThat(totals()).containsExactly(total);
     }
 
+    @Test
+    void aDownloadDoesNotCountForAnExerciseThatLeavesItsAssignmentWhileThePageIsOpen() throws Exception {
+        Files.writeString(
+                served.term, "assignments: [{name: week-1, exercises: [tree, acl], due: 2026-03-02 23:59 UTC}]");
+        grade(download("a", "ana_101_1_tree.jsh=5", "ana_101_2_acl.jsh=4"), "tree", "acl");
+
+        AtomicFiles.write(served.term, TERM);
+        served.get("");
+        gradeWithoutDownload();
+
+        assertThat(totals()).containsExactly("10/10");
+    }
+
     @ParameterizedTest
     @CsvSource({"2026-03-01T00:00:00Z, 1", "2026-03-05T00:00:00Z, 2", "2026-04-01T00:00:00Z, 3"})
     void theAssignmentsThatWereDueAndTheNextOneAreGraded(Instant now, int count) {

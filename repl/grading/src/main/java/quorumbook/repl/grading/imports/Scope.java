@@ -47,15 +47,16 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
      * @param before the exercises that the download was graded for until now
      */
     Scope mergedWithPrevious(List<String> before, Term term) {
-        List<String> others =
-                before.stream().filter(id -> !exercises.contains(id)).toList();
+        // The marking page adds its run's downloads again after each edit of the term, which may have moved exercises.
+        List<String> named = exercisesIn(term);
+        List<String> others = before.stream().filter(id -> !named.contains(id)).toList();
         if (term.equals(Term.NONE)) {
             return exercises.isEmpty() ? this : new Scope(assignments, exercises, others);
         }
-        List<Assignment> namedAssignments = term.findByExercise(exercises);
+        List<Assignment> namedAssignments = term.findByExercise(named);
         Stream<String> keptExercises = others.stream()
                 .filter(id ->
                         namedAssignments.isEmpty() || namedAssignments.containsAll(term.findByExercise(List.of(id))));
-        return of(Stream.concat(exercises.stream(), keptExercises).toList(), term);
+        return of(Stream.concat(named.stream(), keptExercises).toList(), term);
     }
 }
