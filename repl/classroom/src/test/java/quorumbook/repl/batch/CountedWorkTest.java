@@ -231,7 +231,7 @@ class CountedWorkTest extends WeeklyClass {
         Path late = download("b", "Ana_11_assignsubmission_file/tree.jsh=4");
         writeWorksheet("Submitted for grading");
         String second = Files.readString(served.roster);
-        Files.writeString(served.roster, second.replace("Wednesday, 4", "Monday, 2"));
+        Files.writeString(served.roster, second.replace("Wednesday, 4", "Tuesday, 3"));
         grade(punctual, "tree");
         if (bothHadBoth) {
             grade(late, "tree");
@@ -243,7 +243,21 @@ class CountedWorkTest extends WeeklyClass {
         grade(punctual, "tree");
         grade(late, "tree");
 
-        assertThat(points("tree")).containsExactly("Ana 10");
+        assertThat(points("tree")).containsExactly("Ana 9");
+    }
+
+    @Test
+    void aWorksheetAloneFollowsItsDownloadToTheCorrectedAssignment() throws Exception {
+        Path download = download("a", "Ana_11_assignsubmission_file/tree.jsh=5");
+        grade(download, "acl");
+        writeWorksheet("Submitted for grading");
+        gradeWithoutDownload();
+        served.close();
+        Files.delete(served.roster);
+
+        grade(download, "tree");
+
+        assertThat(points("tree")).containsExactly("Ana 8");
     }
 
     @Test

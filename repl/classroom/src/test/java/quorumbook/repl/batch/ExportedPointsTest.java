@@ -42,7 +42,8 @@ class ExportedPointsTest extends WeeklyClass {
         assertThat(last.scores().exercises().totals()).extracting(Total::name).containsExactly("first", "second");
         assertThat(exported("csv/gradebook.csv").lines())
                 .containsExactly(
-                        "learner,zookeeper/acl,zookeeper/sync,zookeeper/tree,total,max,open,for a person to see,first total,first max,second total,second max",
+                        "learner,zookeeper/acl,zookeeper/sync,zookeeper/tree,total,max,open,for a person to see,"
+                                + "first total,first max,second total,second max",
                         "ana,6.00,2.00,10.00,18.00,30.00,0.00,,16.00,20.00,2.00,10.00",
                         "ben,,8.00,4.00,,30.00,10.00,zookeeper/acl,,20.00,8.00,10.00");
         assertThat(exported("canvas/gradebook.csv"))

@@ -87,18 +87,18 @@ class MarkedPointsTest extends WeeklyClass {
     @Test
     void rescalingSkipsMarksThatWereWrittenWhileTheMaximumChanged() throws Exception {
         served.close();
-        write("overrides.csv", "ana,tree,10,", "ben,tree,15,");
+        write("overrides.csv", "ana,tree,10,", "ben,tree,15,", "cy,tree,10,");
         setMaximum(20);
         gradeAgain();
         gradeAgain();
-        assertThat(rescale()).containsExactly("Ana 10", "Ben 15", "Cy 0");
+        assertThat(rescale()).containsExactly("Ana 10", "Ben 15", "Cy 10");
 
-        // Saving it in the page settles that Ana has 10 of 20. Ben's 15 could only be of 20.
+        // Saving it in the page settles that Ana has 10 of 20. Ben's 15 could only be of 20. Cy's 10 stays unclear.
         mark("10", "ana");
         setMaximum(40);
         gradeAgain();
 
-        assertThat(rescale()).containsExactly("Ana 20", "Ben 30", "Cy 0");
+        assertThat(rescale()).containsExactly("Ana 20", "Ben 30", "Cy 10");
     }
 
     @Test
