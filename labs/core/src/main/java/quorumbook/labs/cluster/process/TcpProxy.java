@@ -71,9 +71,9 @@ final class TcpProxy implements AutoCloseable {
                 .forEach(ProxiedConnection::resume));
     }
 
-    private void register(ServerSocketChannel channel, Route proxyPort) {
+    private void register(ServerSocketChannel channel, Route route) {
         try {
-            channel.register(selector, SelectionKey.OP_ACCEPT, proxyPort);
+            channel.register(selector, SelectionKey.OP_ACCEPT, route);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -116,18 +116,18 @@ final class TcpProxy implements AutoCloseable {
         if (!key.isValid()) {
             return;
         }
-        if (key.attachment() instanceof Route proxyPort) {
-            accept((ServerSocketChannel) key.channel(), proxyPort);
+        if (key.attachment() instanceof Route route) {
+            accept((ServerSocketChannel) key.channel(), route);
         } else if (key.attachment() instanceof ProxiedConnection connection) {
             connection.onReady(key);
         }
     }
 
-    private void accept(ServerSocketChannel channel, Route proxyPort) {
+    private void accept(ServerSocketChannel channel, Route route) {
         try {
             SocketChannel client = channel.accept();
             if (client != null) {
-                connections.add(ProxiedConnection.begin(selector, proxyPort, client));
+                connections.add(ProxiedConnection.begin(selector, route, client));
             }
         } catch (IOException e) {
             // The client has already closed the connection, and will connect again.
