@@ -42,7 +42,7 @@ record PortCheck(ContainerNode node, Endpoint published) {
         while (node.isRunning() && System.nanoTime() < deadline && !zooKeeperAnswers()) {
             String sockets = sockets();
             if (!sockets.contains("local_address")) {
-                // A replacement image may lack cat.
+                // The table could not be read, for example because a replacement image has no cat command.
                 return false;
             }
             if (hasSocket(sockets, LISTEN)) {
@@ -58,7 +58,7 @@ record PortCheck(ContainerNode node, Endpoint published) {
         return false;
     }
 
-    /** This spares a healthy ZooKeeper server the silent connection below, which it would log as a warning. */
+    /** An answer avoids {@link #connectionArrives}, because ZooKeeper logs a connection that closes without a request. */
     private boolean zooKeeperAnswers() {
         try {
             return node.containerSpec().node().software() == Software.ZOOKEEPER

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class TestcontainersSettings {
     private TestcontainersSettings() {}
 
-    /** Like Testcontainers, this skips an engine that is not running, because the file often outlives the program that wrote it. */
+    /** Like Testcontainers, this skips an engine that is not running, because a setting often remains after its engine is gone. */
     static Optional<EngineAddress> engine(Path userHome) {
         Properties settings = new Properties();
         try (InputStream in = Files.newInputStream(userHome.resolve(".testcontainers.properties"))) {
