@@ -16,7 +16,6 @@ import quorumbook.lessons.Section;
 public record LinesToTry(String markdown) {
 
     private static final Pattern FENCE = Pattern.compile("(?ms)^```command\n(.*?)\n```$");
-    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
 
     public static Optional<LinesToTry> of(Lesson lesson) {
         return lesson.blocks().stream()
@@ -45,11 +44,7 @@ public record LinesToTry(String markdown) {
     public record TryStep(String text, String lines) {
         /** The code spans after the first "should" of an English text. Each must appear in the output of the lines. */
         public List<String> expectedOutput() {
-            return CODE_SPAN
-                    .matcher(text.replaceFirst("(?s).*?(should|$)", ""))
-                    .results()
-                    .map(span -> span.group(1))
-                    .toList();
+            return CodeSpans.in(text.replaceFirst("(?s).*?(should|$)", "")).toList();
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +31,6 @@ import quorumbook.repl.workbook.program.Examples;
 public final class Reading {
     /** Examples are no longer offered after this many other inputs. A single other input may be a variation of an example. */
     private static final int INPUTS_TO_SKIP_EXAMPLES = 2;
-
-    private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
 
     private final Lesson english;
     private final Map<String, String> given;
@@ -204,10 +201,8 @@ public final class Reading {
 
     /** The commands that appear in the task's code spans. */
     public Set<Command> commandsInTask() {
-        return CODE_SPAN
-                .matcher(task().plainText())
-                .results()
-                .flatMap(span -> Command.ofInput(span.group(1)).stream())
+        return CodeSpans.in(task().plainText())
+                .flatMap(span -> Command.ofInput(span).stream())
                 .collect(Collectors.toSet());
     }
 

@@ -35,7 +35,6 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
     private static final Pattern LIST_ITEM = Pattern.compile("(?s)(\\s*(?:[-*]|\\d+\\.) +|)(.*)");
     private static final Pattern SENTENCE = endingWith("[.!?](?=\\s)|[\\u3002\\uFF01\\uFF1F]");
     private static final Pattern CLAUSE = endingWith("[;\\uFF1B]");
-    private static final Pattern CODE_SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern TABLE_STATEMENT =
             Pattern.compile("\"((?:CREATE TABLE|INSERT INTO) (\\w+)[^\"?\\\\]*)\"");
 
@@ -160,7 +159,7 @@ public record TaskText(Lesson lesson, String solutionClass, String testClass, Li
     private static boolean needsPrompt(String text) {
         return text.contains("Ctrl-C")
                 || Stream.of(PROMPT, Translator.current().text(PROMPT)).anyMatch(text.replace('\n', ' ')::contains)
-                || CODE_SPAN.matcher(text).results().anyMatch(span -> isPromptCommand(span.group(1)));
+                || CodeSpans.in(text).anyMatch(TaskText::isPromptCommand);
     }
 
     /**
