@@ -80,18 +80,20 @@ class FailurePageIT {
 
     @Test
     void theLearnersCodeAndOutputStayTextAndFitAPhone() throws Exception {
-        String hostile =
-                "\"'></code></script></style><img src=x onerror=\"window.ran=1\"><script>window.ran=1</script><!--"
-                        + "w".repeat(60);
+        String markup =
+                "\"'></code></script></style><img src=x onerror=\"window.ran=1\"><script>window.ran=1</script><!--";
+        String hostile = markup + "w".repeat(60);
 
         open(Cases.lock(hostile), 375);
 
         assertThat(browser.value("window.ran ?? document.querySelectorAll('body :is(img, script)').length")
                         .asInt())
                 .isZero();
-        for (String place :
-                new String[] {".verdict", ".request", ".note", ".step dl", ".source h4", ".source li", ".data"}) {
+        for (String place : new String[] {".verdict", ".step dl", ".source h4", ".source li", ".data"}) {
             assertThat(texts(place)).as(place).contains(hostile);
+        }
+        for (String shortenedPlace : new String[] {".request", ".note"}) {
+            assertThat(texts(shortenedPlace)).as(shortenedPlace).contains(markup, "w…");
         }
         assertThat(texts("output")).isEqualTo("Step 2 of 8");
         assertThat(browser.value("document.documentElement.scrollWidth").asInt())
