@@ -380,6 +380,18 @@ class MarkingServerTest {
         assertThat(served.screen(TREE, "ana")).contains("<h1><bdi>Li Wei (ana)", "Li Wei (ben)");
     }
 
+    @Test
+    void aMarkIsNotSavedUnderAnAddressThatTwoStudentsShare() throws Exception {
+        served.close();
+        Files.writeString(
+                served.roster, "Name,Username,Email\nAna,ana,office@example.org\nBen,ben,office@example.org\n");
+        served.serve();
+
+        save("7.5", "", "ben");
+
+        assertThat(get("download/csv")).contains("ana,2.00", "ben,7.50");
+    }
+
     @ParameterizedTest
     @CsvSource({"{", "{}", "[]"})
     void aMalformedFormIsABadRequest(String body) throws Exception {
