@@ -297,6 +297,24 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
+    void aLaterWorksheetAloneIsNotGivenToAGroupWhoseIdIsAParticipantsNumber() throws Exception {
+        served.formats = List.of();
+        grade(download("a", file("Team A_1", 3)), "tree");
+        String due = "\"Monday, 9 March 2026, 11:59 PM\"";
+        String handedIn = "\"Wednesday, 11 March 2026, 10:00 AM\"";
+        worksheet("Due date,", row(1, "Ana", SUBMITTED + " - 1 day 10 hours late," + due, handedIn));
+        grade(download("b", "Ana_1_assignsubmission_file/acl.jsh=5"), "acl");
+        assertThat(points("acl")).contains("Ana 8");
+
+        String extension = "\"" + SUBMITTED + " - Extension granted until: Thursday, 12 March 2026, 12:00 PM\",";
+        worksheet("Due date,", row(1, "Ana", extension + due, handedIn));
+        gradeWithoutDownload();
+
+        assertThat(points("acl")).contains("Ana 10");
+        assertThat(points("tree")).contains("Team A 6");
+    }
+
+    @Test
     void oneWeekCanBeHandedInAloneAndInGroups() throws Exception {
         worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
         grade(download("a", file("Ana_1", 5)), "tree");

@@ -1,7 +1,6 @@
 package quorumbook.repl.grading.imports;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +15,6 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.roster.Spelling;
 import quorumbook.repl.grading.roster.Student;
 
 /** Looks up the authors and the time of each Moodle upload in the grading worksheets. Moodle's download has only names and numbers. */
@@ -108,12 +106,8 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), Optional.empty()));
         }
         if (source.kind() == Import.Kind.EARLIER_RELEASE) {
-            // The number may be a group's id, so the names must match too. One word is enough, as the student may have
-            // a new family name.
-            Optional<Student> student = participants
-                    .student(identity.id())
-                    .filter(each -> identity.hidesName()
-                            || !Collections.disjoint(Spelling.parts(each.name()), Spelling.parts(identity.name())));
+            Optional<Student> student =
+                    participants.student(identity.id()).filter(each -> each.mayBeAuthorOf(identity));
             return List.of(Authorship.of(source, upload, upload.key(), student));
         }
         MoodleAssignment assignment = assignmentOf(source);

@@ -2,12 +2,14 @@ package quorumbook.repl.grading.roster;
 
 import java.text.Normalizer;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Identity;
 
 /**
  * One row of a roster. A value that the roster does not have is an empty string.
@@ -74,6 +76,15 @@ public record Student(long line, String name, String canvasId, String participan
     /** Whether this row comes from a Moodle worksheet for anonymous marking. */
     public boolean isAnonymous() {
         return !participant.isEmpty() && label().equals(cell(Column.ID));
+    }
+
+    /**
+     * Whether the name on a Moodle upload may be this student's. The upload's number alone does not show that, because it may be a group's
+     * id. One shared word is enough, as the student may have a new family name.
+     */
+    public boolean mayBeAuthorOf(Identity upload) {
+        boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || name.isEmpty();
+        return hasNoNameToCompare || !Collections.disjoint(Spelling.parts(name), Spelling.parts(upload.name()));
     }
 
     /** Whether this is the "Test Student" that Canvas adds for its student view. */

@@ -128,7 +128,10 @@ final class StudentLookup {
     private List<Student> idMatches(Identity identity) {
         return switch (identity.site()) {
             case CANVAS -> byId(Field.CANVAS_ID, identity.id());
-            case MOODLE -> byId(Field.PARTICIPANT, identity.id());
+            case MOODLE ->
+                byId(Field.PARTICIPANT, identity.id()).stream()
+                        .filter(student -> student.mayBeAuthorOf(identity))
+                        .toList();
             case BLACKBOARD -> byId(Field.ACCOUNT, identity.login());
             case GRADESCOPE -> union(byId(Field.ACCOUNT, identity.login()), byId(Field.NUMBER, identity.id()));
             case NONE, CLASSROOM -> union(byId(Field.ACCOUNT, identity.name()), byId(Field.NUMBER, identity.name()));

@@ -88,6 +88,19 @@ class MatchingTest {
     }
 
     @Test
+    void aGroupWhoseIdIsAParticipantsNumberMatchesNobody() throws IOException {
+        Roster roster = roster("Identifier,Full name\nParticipant 1,Ana Berg\nParticipant 2,Ben Adler\n");
+
+        Matching matching = Matching.of(
+                roster,
+                Map.of(
+                        "group", new Identity("Team A", Site.MOODLE, "1", ""),
+                        "married", new Identity("Ben Schmidt", Site.MOODLE, "2", "")));
+
+        assertThat(matching.pairs()).containsExactly("married = Ben Adler (line 3)");
+    }
+
+    @Test
     void theTeachersColumnDecides() throws IOException {
         Roster roster = roster("Name,Quorumbook\n张伟,\n张伟,张伟 homework1\n");
 
