@@ -83,8 +83,9 @@ public record Student(long line, String name, String canvasId, String participan
      * id. One shared word is enough, as the student may have a new family name.
      */
     public boolean mayBeAuthorOf(Identity upload) {
-        boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || name.isEmpty();
-        return hasNoNameToCompare || !Collections.disjoint(Spelling.parts(name), Spelling.parts(upload.name()));
+        List<String> words = Spelling.parts(name);
+        boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || words.isEmpty();
+        return hasNoNameToCompare || !Collections.disjoint(words, Spelling.parts(upload.name()));
     }
 
     /** Whether this is the "Test Student" that Canvas adds for its student view. */

@@ -101,6 +101,15 @@ class MatchingTest {
     }
 
     @Test
+    void aParticipantsNumberIsEnoughIfASpreadsheetHasLostTheLettersOfTheName() throws IOException {
+        Roster roster = roster("Identifier,Full name\nParticipant 1,??\n");
+
+        assertThat(Matching.of(roster, Map.of("a", new Identity("张伟", Site.MOODLE, "1", "")))
+                        .pairs())
+                .containsExactly("a = ?? (line 2)");
+    }
+
+    @Test
     void theTeachersColumnDecides() throws IOException {
         Roster roster = roster("Name,Quorumbook\n张伟,\n张伟,张伟 homework1\n");
 
