@@ -60,6 +60,29 @@ class ArchitectureTest {
                 .containsExactly("Patience.java");
     }
 
+    /** The unit tests of a module share one JVM, and a process that one of them is starting holds the sockets of all for a moment. */
+    @Test
+    void aUnitTestThatOpensAPortRunsAlone() throws IOException {
+        Pattern opensAPort = Pattern.compile("new (ServerSocket|DatagramSocket)\\(|PortClaim\\.|\\.reserve\\(\\)");
+        List<Path> opening = new ArrayList<>();
+        for (String folder : List.of("labs", "repl")) {
+            try (Stream<Path> files = Files.walk(Answers.HOME.resolve(folder))) {
+                for (Path file : files.filter(each -> each.toString().endsWith("Test.java"))
+                        .toList()) {
+                    if (opensAPort.matcher(Files.readString(file)).find()) {
+                        opening.add(file);
+                    }
+                }
+            }
+        }
+
+        assertThat(opening)
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(Files.readString(file).contains("@Isolated"))
+                        .as("%s has @Isolated", file.getFileName())
+                        .isTrue());
+    }
+
     @Test
     void looksAtAllModules() {
         assertThat(MainClasses.ALL)

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Isolated("A process that another test is starting can hold a closed port for a moment.")
 class EngineAddressTest {
     @Test
     void obeysDockerHost() {

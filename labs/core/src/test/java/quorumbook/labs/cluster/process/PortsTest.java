@@ -8,8 +8,10 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.Isolated;
 import quorumbook.labs.cluster.PortRange;
 
+@Isolated("A process that another test is starting can hold a closed port for a moment.")
 class PortsTest {
     @Test
     void aReservedPortIsNotBoundSoEverySystemRefusesClients() {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.Sha256;
@@ -21,6 +22,7 @@ import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.program.ProgramFile;
 
 /** What the page's requests can and cannot do. The open lesson has no servers. */
+@Isolated("A process that another test is starting can hold a closed port for a moment.")
 class PageRequestsTest extends WorkbookWithPage {
     private static final String LOCK = "zookeeper/lock";
 
