@@ -51,7 +51,7 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
                         "{0} and the download are of different assignments, because their participants' numbers or their names differ. Give the grading worksheet of the download's assignment.",
                         file));
             }
-            Optional<List<String>> exercises = scopes.downloadOf(worksheet.participants())
+            Optional<List<String>> exercises = scopes.downloadOf(worksheet)
                     .map(scopes::namedExercises)
                     .or(() -> hasDownloadWithoutWorksheet ? Optional.empty() : exercisesOf(file));
             if (exercises.isEmpty() && isForExport) {

@@ -315,6 +315,37 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
+    void aWorksheetWithoutAnyDownloadIsNotGivenToAGroupWhoseIdIsAParticipantsNumber() throws Exception {
+        served.formats = List.of();
+        grade(download("a", file("Team A_1", 3)), "tree");
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+
+        gradeWithoutDownload();
+
+        assertThat(points("tree")).contains("Team A 6").doesNotContain("Ana 6");
+    }
+
+    @Test
+    void aWorksheetThatIsGivenWithAGroupsDownloadMustFitItsNamesToo() throws Exception {
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+
+        assertThatThrownBy(() -> grade(download("a", file("Team A_1", 5)), "tree"))
+                .hasMessageContaining("different assignments");
+    }
+
+    @Test
+    void aGroupWithoutAWorksheetIsNotTakenForAParticipantOfTheSameWeek() throws Exception {
+        served.formats = List.of();
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+        grade(download("a", file("Ana_1", 3)), "tree");
+        Files.delete(served.roster);
+
+        grade(download("b", file("Team A_1", 5)), "tree");
+
+        assertThat(points("tree")).containsExactlyInAnyOrder("Ana 6", "Team A 10");
+    }
+
+    @Test
     void oneWeekCanBeHandedInAloneAndInGroups() throws Exception {
         worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
         grade(download("a", file("Ana_1", 5)), "tree");

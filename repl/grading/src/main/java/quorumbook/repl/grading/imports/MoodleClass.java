@@ -111,9 +111,13 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), student));
         }
         MoodleAssignment assignment = assignmentOf(source);
+        // Only its own worksheet shows that a download's numbers are not ids of groups.
+        boolean cameWithWorksheet = !source.worksheets().isEmpty();
         List<MoodleRow> participantRows = assignment.hasGroups()
                 ? members(assignment).getOrDefault(Student.groupOf(identity.name()), List.of())
-                : Stream.ofNullable(assignment.rows().get(identity.id())).toList();
+                : Stream.ofNullable(assignment.rows().get(identity.id()))
+                        .filter(row -> cameWithWorksheet || row.cells().mayBeAuthorOf(identity))
+                        .toList();
         if (participantRows.isEmpty()) {
             return List.of(Authorship.of(source, upload, key(upload), Optional.empty()));
         }

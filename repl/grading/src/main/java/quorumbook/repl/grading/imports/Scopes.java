@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.Import.Kind;
-import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.term.Term;
 
 /**
@@ -21,24 +21,34 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     /** The exercises that the teacher named for the import. A lone Moodle worksheet uses the download that has the same participants. */
     public List<String> namedExercises(Import source) {
         Import owner = source.kind() == Kind.WORKSHEET
-                ? downloadOf(imports.participants(source)).orElse(source)
+                ? source.worksheets().stream()
+                        .findFirst()
+                        .map(imports::worksheet)
+                        .flatMap(this::downloadOf)
+                        .orElse(source)
                 : source;
         return owner.scope().exercisesIn(term);
     }
 
-    public Optional<Import> downloadOf(Set<String> participants) {
+    public Optional<Import> downloadOf(Roster worksheet) {
         return imports.active().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
                 // Prefer downloads that have a worksheet, because the numbers in a download itself may be ids of
                 // groups.
                 .sorted(Comparator.comparing(each -> each.worksheets().isEmpty()))
                 .filter(each -> each.worksheets().isEmpty()
-                        ? imports.uploads(each).stream()
-                                .map(Submitted::identity)
-                                .anyMatch(author ->
-                                        author.site() == Identity.Site.MOODLE && participants.contains(author.id()))
-                        : !Collections.disjoint(imports.participants(each), participants))
+                        ? hasUploadOfParticipant(each, worksheet)
+                        : !Collections.disjoint(imports.participants(each), worksheet.participants()))
                 .findFirst();
+    }
+
+    /** A group's name proves nothing here, because the groups are the same in each assignment. */
+    private boolean hasUploadOfParticipant(Import download, Roster worksheet) {
+        return !worksheet.hasGroups()
+                && imports.uploads(download).stream()
+                        .map(Submitted::identity)
+                        .map(worksheet.authors())
+                        .anyMatch(authors -> !authors.isEmpty());
     }
 
     /**

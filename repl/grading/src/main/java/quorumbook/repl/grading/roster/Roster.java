@@ -64,7 +64,9 @@ public record Roster(
         Map<String, List<Student>> rows =
                 students.stream().collect(Collectors.groupingBy(byGroup ? Student::group : Student::participant));
         return upload -> upload.site() == Identity.Site.MOODLE
-                ? rows.getOrDefault(byGroup ? Student.groupOf(upload.name()) : upload.id(), List.of())
+                ? rows.getOrDefault(byGroup ? Student.groupOf(upload.name()) : upload.id(), List.of()).stream()
+                        .filter(student -> byGroup || student.mayBeAuthorOf(upload))
+                        .toList()
                 : List.of();
     }
 

@@ -2,7 +2,6 @@ package quorumbook.repl.grading.roster;
 
 import java.text.Normalizer;
 import java.time.format.DateTimeFormatter;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,12 +79,17 @@ public record Student(long line, String name, String canvasId, String participan
 
     /**
      * Whether the name on a Moodle upload may be this student's. The upload's number alone does not show that, because it may be a group's
-     * id. One shared word is enough, as the student may have a new family name.
+     * id. One shared word is enough, as the student may have a new family name. One shared letter or Chinese character is not, as in
+     * "Team A" and "Ana A. Berg".
      */
     public boolean mayBeAuthorOf(Identity upload) {
         List<String> words = Spelling.parts(name);
         boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || words.isEmpty();
-        return hasNoNameToCompare || !Collections.disjoint(words, Spelling.parts(upload.name()));
+        List<String> shared =
+                Spelling.parts(upload.name()).stream().filter(words::contains).toList();
+        return hasNoNameToCompare
+                || shared.equals(words)
+                || String.join("", shared).length() > 1;
     }
 
     /** Whether this is the "Test Student" that Canvas adds for its student view. */

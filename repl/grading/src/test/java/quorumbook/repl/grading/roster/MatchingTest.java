@@ -101,6 +101,21 @@ class MatchingTest {
     }
 
     @Test
+    void oneLetterOrCharacterInCommonDoesNotMakeAGroupAParticipant() throws IOException {
+        Roster roster =
+                roster("Identifier,Full name\nParticipant 1,Ana A. Berg\nParticipant 2,王小明\nParticipant 3,张伟\n");
+
+        Matching matching = Matching.of(
+                roster,
+                Map.of(
+                        "letter", new Identity("Team A", Site.MOODLE, "1", ""),
+                        "character", new Identity("第一小组", Site.MOODLE, "2", ""),
+                        "student", new Identity("伟 张", Site.MOODLE, "3", "")));
+
+        assertThat(matching.pairs()).containsExactly("student = 张伟 (line 4)");
+    }
+
+    @Test
     void aParticipantsNumberIsEnoughIfASpreadsheetHasLostTheLettersOfTheName() throws IOException {
         Roster roster = roster("Identifier,Full name\nParticipant 1,??\n");
 
