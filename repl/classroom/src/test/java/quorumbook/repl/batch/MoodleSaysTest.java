@@ -14,6 +14,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
@@ -314,15 +316,16 @@ class MoodleSaysTest extends WeeklyClass {
         assertThat(points("tree")).contains("Team A 6");
     }
 
-    @Test
-    void aWorksheetWithoutAnyDownloadIsNotGivenToAGroupWhoseIdIsAParticipantsNumber() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"Ana", "张三"})
+    void aWorksheetWithoutAnyDownloadIsNotGivenToAGroupWhoseIdIsAParticipantsNumber(String name) throws Exception {
         served.formats = List.of();
         grade(download("a", file("Team A_1", 3)), "tree");
-        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+        worksheet("", row(1, name, SUBMITTED, PUNCTUAL));
 
         gradeWithoutDownload();
 
-        assertThat(points("tree")).contains("Team A 6").doesNotContain("Ana 6");
+        assertThat(points("tree")).contains("Team A 6").doesNotContain(name + " 6");
     }
 
     @Test

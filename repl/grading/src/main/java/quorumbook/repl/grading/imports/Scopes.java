@@ -5,10 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.term.Term;
 
 /**
@@ -42,13 +45,14 @@ public record Scopes(Imports imports, Term term, List<String> course) {
                 .findFirst();
     }
 
-    /** A group's name proves nothing here, because the groups are the same in each assignment. */
+    /** Both the number and the name must fit. A group's name proves nothing, because the groups are the same in each assignment. */
     private boolean hasUploadOfParticipant(Import download, Roster worksheet) {
+        Function<Identity, List<Student>> authors = worksheet.authors();
         return !worksheet.hasGroups()
                 && imports.uploads(download).stream()
                         .map(Submitted::identity)
-                        .map(worksheet.authors())
-                        .anyMatch(authors -> !authors.isEmpty());
+                        .anyMatch(
+                                upload -> authors.apply(upload).stream().anyMatch(each -> each.mayBeAuthorOf(upload)));
     }
 
     /**

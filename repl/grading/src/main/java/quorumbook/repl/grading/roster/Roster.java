@@ -65,9 +65,14 @@ public record Roster(
                 students.stream().collect(Collectors.groupingBy(byGroup ? Student::group : Student::participant));
         return upload -> upload.site() == Identity.Site.MOODLE
                 ? rows.getOrDefault(byGroup ? Student.groupOf(upload.name()) : upload.id(), List.of()).stream()
-                        .filter(student -> byGroup || student.mayBeAuthorOf(upload))
+                        .filter(student -> byGroup || !hasAnotherName(student, upload))
                         .toList()
                 : List.of();
+    }
+
+    /** Names in different scripts, such as a Chinese name and its transliteration, cannot be compared. */
+    private static boolean hasAnotherName(Student student, Identity upload) {
+        return Spelling.shareScript(student.name(), upload.name()) && !student.mayBeAuthorOf(upload);
     }
 
     /** Parses a grade or maximum, with a decimal point or comma. */

@@ -49,6 +49,18 @@ public final class Spelling {
         return words(text).stream().flatMap(WITHIN_A_WORD::splitAsStream).toList();
     }
 
+    /** Whether both texts have letters of one writing system, such as Latin or Han. */
+    static boolean shareScript(String one, String other) {
+        return !Collections.disjoint(scripts(one), scripts(other));
+    }
+
+    private static List<Character.UnicodeScript> scripts(String text) {
+        return text.codePoints()
+                .filter(Character::isLetter)
+                .mapToObj(Character.UnicodeScript::of)
+                .toList();
+    }
+
     private static List<String> words(String text) {
         String plain = ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
                 .replaceAll("");
