@@ -88,8 +88,9 @@ class PointsIT {
         }
     }
 
+    /** Beside the clusters of another test, these overload two cores, and a check that waits for a timeout becomes unknown. */
     @TestFactory
-    @Tag("ci")
+    @Tag("alone")
     Stream<DynamicTest> aForgottenLastStepKeepsThePointsForTheWorkBeforeIt() throws Exception {
         return tests(Submission::isInGate);
     }
