@@ -60,7 +60,7 @@ class ArchitectureTest {
                 .containsExactly("Patience.java");
     }
 
-    /** The unit tests of a module share one JVM, and a process that one of them is starting holds the sockets of all for a moment. */
+    /** A module's unit tests share one JVM. A new child process inherits all its sockets for a moment, so a closed port can stay open. */
     @Test
     void aUnitTestThatOpensAPortRunsAlone() throws IOException {
         Pattern opensAPort = Pattern.compile("new (ServerSocket|DatagramSocket)\\(|PortClaim\\.|\\.reserve\\(\\)");

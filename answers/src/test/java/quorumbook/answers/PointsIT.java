@@ -88,7 +88,7 @@ class PointsIT {
         }
     }
 
-    /** Beside the clusters of another test, these overload two cores, and a check that waits for a timeout becomes unknown. */
+    /** This test starts three clusters at a time. With another test's clusters too, two cores are overloaded and verdicts become unknown. */
     @TestFactory
     @Tag("alone")
     Stream<DynamicTest> aForgottenLastStepKeepsThePointsForTheWorkBeforeIt() throws Exception {

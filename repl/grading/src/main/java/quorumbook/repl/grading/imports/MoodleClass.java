@@ -111,7 +111,7 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), student));
         }
         MoodleAssignment assignment = assignmentOf(source);
-        // Only its own worksheet shows that a download's numbers are not ids of groups.
+        // If the download came without a worksheet, its numbers may be ids of groups, so the name must match too.
         boolean cameWithWorksheet = !source.worksheets().isEmpty();
         List<MoodleRow> participantRows = assignment.hasGroups()
                 ? members(assignment).getOrDefault(Student.groupOf(identity.name()), List.of())

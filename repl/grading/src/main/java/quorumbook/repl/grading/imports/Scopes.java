@@ -34,6 +34,7 @@ public record Scopes(Imports imports, Term term, List<String> course) {
     }
 
     public Optional<Import> downloadOf(Roster worksheet) {
+        Set<String> participants = worksheet.participants();
         return imports.active().stream()
                 .filter(each -> each.kind() == Kind.DOWNLOAD)
                 // Prefer downloads that have a worksheet, because the numbers in a download itself may be ids of
@@ -41,11 +42,14 @@ public record Scopes(Imports imports, Term term, List<String> course) {
                 .sorted(Comparator.comparing(each -> each.worksheets().isEmpty()))
                 .filter(each -> each.worksheets().isEmpty()
                         ? hasUploadOfParticipant(each, worksheet)
-                        : !Collections.disjoint(imports.participants(each), worksheet.participants()))
+                        : !Collections.disjoint(imports.participants(each), participants))
                 .findFirst();
     }
 
-    /** Both the number and the name must fit. A group's name proves nothing, because the groups are the same in each assignment. */
+    /**
+     * Whether an upload has both the number and the name of a participant. This is false for a worksheet with groups, because the same
+     * groups appear in every assignment.
+     */
     private boolean hasUploadOfParticipant(Import download, Roster worksheet) {
         Function<Identity, List<Student>> authors = worksheet.authors();
         return !worksheet.hasGroups()

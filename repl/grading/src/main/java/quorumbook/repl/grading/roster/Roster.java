@@ -70,7 +70,7 @@ public record Roster(
                 : List.of();
     }
 
-    /** Names in different scripts, such as a Chinese name and its transliteration, cannot be compared. */
+    /** Names in different writing systems, such as a Chinese name and its transliteration, cannot be compared. */
     private static boolean hasAnotherName(Student student, Identity upload) {
         return Spelling.shareScript(student.name(), upload.name()) && !student.mayBeAuthorOf(upload);
     }

@@ -87,9 +87,9 @@ public record Student(long line, String name, String canvasId, String participan
         boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || words.isEmpty();
         List<String> shared =
                 Spelling.parts(upload.name()).stream().filter(words::contains).toList();
-        return hasNoNameToCompare
-                || shared.equals(words)
-                || String.join("", shared).length() > 1;
+        boolean hasWholeName = shared.equals(words);
+        boolean sharesSeveralLetters = String.join("", shared).length() > 1;
+        return hasNoNameToCompare || hasWholeName || sharesSeveralLetters;
     }
 
     /** Whether this is the "Test Student" that Canvas adds for its student view. */
