@@ -21,6 +21,7 @@ import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.KnownLearners;
 import quorumbook.repl.grading.intake.SubmittedAnswer;
+import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.testing.Checkout;
 
@@ -326,6 +327,8 @@ class MoodleSaysTest extends WeeklyClass {
         gradeWithoutDownload();
 
         assertThat(points("tree")).contains("Team A 6").doesNotContain(name + " 6");
+        assertThat(last.scores().gradeClass().work().scopes().downloadOf(Roster.read(served.roster)))
+                .isEmpty();
     }
 
     @Test
