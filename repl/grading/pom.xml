@@ -81,5 +81,71 @@
                 <skipTests>false</skipTests>
             </properties>
         </profile>
+        <profile>
+            <!-- PIT on the code that turns verdicts into points and exports. See docs/contributing/testing.md. -->
+            <id>mutate-points</id>
+            <properties>
+                <targetTests>quorumbook.repl.grading.*</targetTests>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.pitest</groupId>
+                        <artifactId>pitest-maven</artifactId>
+                        <version>1.30.2</version>
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.pitest</groupId>
+                                <artifactId>pitest-junit5-plugin</artifactId>
+                                <version>1.2.3</version>
+                            </dependency>
+                        </dependencies>
+                        <executions>
+                            <execution>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>mutationCoverage</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                        <configuration>
+                            <targetClasses>
+                                <class>quorumbook.repl.grading.rubric.*</class>
+                                <class>quorumbook.repl.grading.term.*</class>
+                                <class>quorumbook.repl.grading.gradebook.*</class>
+                                <class>quorumbook.repl.grading.format.*</class>
+                                <class>quorumbook.repl.grading.result.*</class>
+                                <class>quorumbook.repl.grading.imports.Authorship</class>
+                                <class>quorumbook.repl.grading.imports.ClassWork</class>
+                                <class>quorumbook.repl.grading.imports.HandIn*</class>
+                                <class>quorumbook.repl.grading.imports.Problem</class>
+                                <class>quorumbook.repl.grading.imports.Scope*</class>
+                                <class>quorumbook.repl.grading.imports.Submitted</class>
+                                <class>quorumbook.repl.grading.imports.Verdicts</class>
+                                <class>quorumbook.repl.grading.batch.ClassScore*</class>
+                                <class>quorumbook.repl.grading.batch.GradeClass</class>
+                                <class>quorumbook.repl.grading.batch.SiteSelection</class>
+                            </targetClasses>
+                            <!-- A surviving mutant runs every test that covers it, and these take seconds. -->
+                            <excludedTestClasses>*IT,*.RandomTermsTest,*.MarkingServerTest,*.export.*</excludedTestClasses>
+                            <!-- Surefire's settings would leave out the tag "slow", which has most tests of whole terms. -->
+                            <parseSurefireConfig>false</parseSurefireConfig>
+                            <argLine>${tests.jvm} ${tests.jvm.locale} -Dsample=true</argLine>
+                            <jvmArgs>
+                                <arg>-Dquorumbook.home=${maven.multiModuleProjectDirectory}</arg>
+                            </jvmArgs>
+                            <environmentVariables>
+                                <HOME>${tests.home}</HOME>
+                                <QUORUMBOOK_DATA>${tests.home}/data</QUORUMBOOK_DATA>
+                                <QUORUMBOOK_STATE>${tests.home}/state</QUORUMBOOK_STATE>
+                                <LC_ALL>${tests.locale}</LC_ALL>
+                            </environmentVariables>
+                            <threads>2</threads>
+                            <outputFormats>HTML,XML</outputFormats>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>

@@ -19,9 +19,10 @@ import quorumbook.labs.Report;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.batch.GradeListener;
-import quorumbook.repl.batch.GradeRequest;
-import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.classroom.grade.GradedClassroom;
+import quorumbook.repl.grading.batch.GradeListener;
+import quorumbook.repl.grading.batch.GradeRequest;
+import quorumbook.repl.grading.batch.GradeRun;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.CourseChecks;
@@ -84,7 +85,7 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
                 false);
         try (Store store = Store.open(out)) {
             LargeTerm judge = new LargeTerm(new ReceiptResultStore(store, Answers.BOOK, "none", Duration.ofMinutes(5)));
-            GradeRun.read(request, judge).grade(judge, List.of());
+            GradeRun.read(request, GradedClassroom.FINDER, judge).grade(judge, List.of());
         }
     }
 

@@ -128,14 +128,14 @@ enum Rule {
     THE_GRADE_WORKFLOW_KNOWS_NO_WORKBOOK_OR_SCREEN(
             noClasses()
                     .that()
-                    .resideInAPackage("quorumbook.repl.batch..")
+                    .resideInAPackage("quorumbook.repl.grading.batch..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("quorumbook.repl.workbook..")
                     .orShould()
                     .dependOnClassesThat()
                     .areAssignableTo(Screen.class),
-            "quorumbook.repl.batch.broken"),
+            "quorumbook.repl.grading.batch.broken"),
 
     THE_PACKAGES_OF_THE_ENGINE_DEPEND_ONE_WAY(
             classes()

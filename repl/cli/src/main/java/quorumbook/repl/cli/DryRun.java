@@ -3,7 +3,7 @@ package quorumbook.repl.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import quorumbook.repl.batch.GradeRun;
+import quorumbook.repl.grading.batch.GradeRun;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.SubmittedAnswer;

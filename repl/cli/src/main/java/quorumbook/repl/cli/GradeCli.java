@@ -20,17 +20,17 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.batch.Exports;
-import quorumbook.repl.batch.GradeOptions;
-import quorumbook.repl.batch.GradeRelease;
-import quorumbook.repl.batch.GradeRequest;
-import quorumbook.repl.batch.GradeRun;
-import quorumbook.repl.batch.StoredAttempts;
-import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.cli.terminal.ProgressScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.batch.Exports;
+import quorumbook.repl.grading.batch.GradeOptions;
+import quorumbook.repl.grading.batch.GradeRequest;
+import quorumbook.repl.grading.batch.GradeRun;
+import quorumbook.repl.grading.batch.LiveClass;
+import quorumbook.repl.grading.batch.StoredAttempts;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -168,7 +168,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         try {
             GradeRun run = progress.runStep("reading the submissions", step -> {
                 CourseContent content = Quorumbook.loadCourse(spec);
-                return GradeRun.read(Usage.checked(spec, () -> request(content)), progress);
+                return GradeRun.read(Usage.checked(spec, () -> request(content)), GradedClassroom.FINDER, progress);
             });
             List<String> optionRemarks = check(run);
 
@@ -338,10 +338,12 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         if (finished.scores().changes().hasPendingLosses()) {
             return termOption.toRelease(term).isEmpty() ? UNKNOWN : Quorumbook.USAGE;
         }
-        for (ClassRecords classroom : run.input().classes()) {
-            GradeRelease release = new GradeRelease(classroom, finished.scores(), attempts);
+        for (LiveClass classroom : run.input().classes()) {
+
             screen.show(StepProgress.during(
-                    screen, "preparing the feedback", step -> release.release(term, termOption.toRelease(term))));
+                    screen,
+                    "preparing the feedback",
+                    step -> classroom.release(finished.scores(), attempts, termOption.toRelease(term))));
         }
         return finished.scores().needsManualReview() || !finished.written().isComplete() ? UNKNOWN : 0;
     }

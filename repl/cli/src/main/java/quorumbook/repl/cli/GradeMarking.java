@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.batch.GradeOptions;
-import quorumbook.repl.batch.GradeRelease;
-import quorumbook.repl.batch.GradeRun;
-import quorumbook.repl.batch.MarkingServer;
-import quorumbook.repl.batch.StoredAttempts;
-import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.grading.batch.GradeOptions;
+import quorumbook.repl.grading.batch.GradeRun;
+import quorumbook.repl.grading.batch.LiveClass;
+import quorumbook.repl.grading.batch.MarkingServer;
+import quorumbook.repl.grading.batch.StoredAttempts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -40,10 +39,9 @@ record GradeMarking(GradeRun run, GradeOptions options, StoredAttempts attempts,
         }
         server.describeChangedExports().forEach(line -> screen.show(Page.of(Span.warning(line))));
         try {
-            for (ClassRecords classroom : run.input().classes()) {
+            for (LiveClass classroom : run.input().classes()) {
                 // With an empty list this releases nothing. It only warns if the grades that learners see are outdated.
-                screen.show(new GradeRelease(classroom, server.scores(), attempts)
-                        .release(server.scores().request().term(), List.of()));
+                screen.show(classroom.release(server.scores(), attempts, List.of()));
             }
         } catch (IOException e) {
             Unexpected.log("The released grades could not be read.", e);

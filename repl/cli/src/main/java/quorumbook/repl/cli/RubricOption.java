@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.batch.GradeRun;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.grading.batch.GradeRun;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 

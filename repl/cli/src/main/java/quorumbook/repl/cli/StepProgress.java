@@ -8,8 +8,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import quorumbook.labs.io.DaemonThreads;
-import quorumbook.repl.batch.GradeListener;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.grading.batch.GradeListener;
 import quorumbook.repl.grading.store.Progress;
 
 /**

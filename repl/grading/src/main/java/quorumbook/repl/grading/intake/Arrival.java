@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.intake;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -13,8 +14,12 @@ import java.util.Optional;
  * When work was handed in, according to the classroom server or the course site. A file's modification time is never used.
  *
  * @param time in ISO 8601; empty unless the kind is {@code INSTANT} or {@code LOCAL_TIME}
+ * @param firstSent present if the learner's workbook says that it tried to send the work before it arrived
  */
-public record Arrival(Kind kind, String time) {
+public record Arrival(
+        Kind kind,
+        String time,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstSent> firstSent) {
     public static final Arrival UNKNOWN = new Arrival(Kind.UNKNOWN, "");
 
     public enum Kind {
@@ -25,6 +30,20 @@ public record Arrival(Kind kind, String time) {
         /** Canvas states no time, only whether the work was late. */
         MARKED_LATE,
         MARKED_PUNCTUAL
+    }
+
+    /**
+     * @param time by the learner's clock, so it is a claim
+     * @param classWasOff whether the class was not running at that time, by the teacher's clock
+     */
+    public record FirstSent(Instant time, boolean classWasOff) {}
+
+    public Arrival(Kind kind, String time) {
+        this(kind, time, Optional.empty());
+    }
+
+    public static Arrival delayed(Instant arrived, Instant firstSent, boolean classWasOff) {
+        return new Arrival(Kind.INSTANT, arrived.toString(), Optional.of(new FirstSent(firstSent, classWasOff)));
     }
 
     public static Arrival at(Instant time) {

@@ -1,0 +1,260 @@
+package quorumbook.repl.classroom.grade;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import quorumbook.labs.ScoringRun;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.History;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Headline;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.classroom.protocol.FailingCase;
+import quorumbook.repl.classroom.protocol.Feedback;
+import quorumbook.repl.classroom.protocol.SafeText;
+import quorumbook.repl.classroom.room.ClassRecords;
+import quorumbook.repl.classroom.room.ClassRow;
+import quorumbook.repl.classroom.room.FeedbackFiles;
+import quorumbook.repl.grading.batch.ClassScores;
+import quorumbook.repl.grading.batch.Remarks;
+import quorumbook.repl.grading.batch.StoredAttempts;
+import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.report.Stored;
+import quorumbook.repl.grading.report.SubmissionMark;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.roster.Matching;
+import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.roster.Student;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.term.Assignment;
+import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.page.Page;
+import quorumbook.repl.page.Span;
+
+/** Releases grades and feedback to a classroom, where its learners can see them. */
+record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts attempts) {
+    /** The maximum length of one text, which keeps a whole term's feedback within the size of one response. */
+    private static final int MAX_TEXT_LENGTH = 500;
+
+    /** Releases these assignments, and warns of any other assignment whose released grades differ from its current grades. */
+    Page release(Term term, List<Assignment> released) throws IOException {
+        if (term.equals(Term.NONE) || scores.changes().hasPendingLosses()) {
+            return Page.empty();
+        }
+        Page.Builder page = Page.builder();
+        Map<ClassRow, Entry> recipients = recipients(warning -> page.line(Span.warning(warning)));
+        for (Assignment assignment : term.assignments()) {
+            List<FeedbackFiles.LearnerGrades> feedback = recipients.entrySet().stream()
+                    .map(each -> FeedbackFiles.LearnerGrades.to(
+                            each.getKey(),
+                            gradedAssignment(assignment, each.getValue(), released.contains(assignment))))
+                    .toList();
+            if (released.contains(assignment)) {
+                lostPassWarning(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
+                long changed = countChangedGrades(classroom.feedback().released(assignment.name()), feedback);
+                if (changed > 0) {
+                    page.line(Span.warning(Message.of(
+                            "{0} was released before. Learners whose points change now: {1}.",
+                            assignment.name(), changed)));
+                }
+                classroom.feedback().release(assignment.name(), feedback);
+                page.line(Span.good(Message.of(
+                        "Released {0}. Learners who can see their grades with /feedback: {1}.",
+                        assignment.name(), feedback.size())));
+            } else if (classroom.feedback().isOutdated(assignment.name(), feedback)) {
+                page.line(Span.warning(Message.of(
+                        "Learners still see earlier grades of {0}. To update them, add --assignment \"{0}\" --release.",
+                        assignment.name())));
+            }
+        }
+        return page.build();
+    }
+
+    /** Warns of work that passed at the prompt but failed in grading. The release continues, because a learner can forge a pass. */
+    private Optional<String> lostPassWarning(Assignment assignment) {
+        List<String> lost = scores.grades().entries().stream()
+                .flatMap(entry -> entry.resultsFor(assignment.exercises()))
+                .filter(scored -> scores.marks()
+                        .getOrDefault(scored.result().attempt(), Set.of())
+                        .contains(SubmissionMark.LOST_PASS))
+                .filter(scored -> !scored.isMarked() || scored.is(Adjustment.Flag.CHANGED))
+                .map(scored ->
+                        scored.result().learner() + " (" + scored.result().exercise() + ")")
+                .toList();
+        return Optional.of(lost)
+                .filter(any -> !lost.isEmpty())
+                .map(any -> Message.of(
+                        "This work passed /check at the prompt, and is released as failed: {0}. To change its points, write them into overrides.csv and release again.",
+                        Remarks.joinAbbreviated(lost)));
+    }
+
+    private static long countChangedGrades(
+            List<FeedbackFiles.LearnerGrades> before, List<FeedbackFiles.LearnerGrades> now) {
+        return now.stream()
+                .filter(each -> before.stream()
+                        .anyMatch(earlier -> !Collections.disjoint(earlier.workbooks(), each.workbooks())
+                                && !earlier.grades()
+                                        .grade()
+                                        .equals(each.grades().grade())))
+                .count();
+    }
+
+    private Map<ClassRow, Entry> recipients(Consumer<String> warnings) throws IOException {
+        Map<String, Entry> entries = new HashMap<>();
+        scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
+        Map<Student, Entry> byStudent = new HashMap<>();
+        scores.grades()
+                .entries()
+                .forEach(entry -> entry.person().student().ifPresent(student -> byStudent.put(student, entry)));
+        Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
+        for (ClassRow row : classroom.rows()) {
+            String key = classroom.keys(row).stream().findFirst().orElse("");
+            Entry entry = entries.get(key);
+            if (entry != null && (entry.person().isConfirmed(key) || isOwnWork(entry, row))) {
+                recipients.put(row, entry);
+            } else if (entry != null) {
+                warnings.accept(Message.of(
+                        "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
+                        key));
+            }
+        }
+        Optional<Matching> rowMatching = scores.gradeClass().roster().map(this::matchRows);
+        for (ClassRow row : classroom.rowsWithoutWork()) {
+            Entry entry = rowMatching.isEmpty()
+                    ? entries.get(row.key())
+                    : byStudent.get(rowMatching.get().matched().get(row.key()));
+            if (entry != null && (entry.person().isConfirmed(row.key()) || isOwnWork(entry, row))) {
+                recipients.put(row, entry);
+            } else {
+                warnings.accept(Message.of(
+                        "{0} gets no feedback, because they have handed in nothing here, and it is not clear which student they are. Rename, merge or remove their row under Learners on the class's page.",
+                        row.name()));
+            }
+        }
+        return recipients;
+    }
+
+    /** Matches all rows at once, so that two rows that claim to be the same student both stay unmatched. */
+    private Matching matchRows(Roster roster) {
+        return Matching.of(
+                roster,
+                classroom.rows().stream()
+                        .filter(row -> !row.removed())
+                        .collect(Collectors.toMap(ClassRow::key, ClassRow::identity)));
+    }
+
+    /** Whether the entry has only this row's work. A typed name could match another learner, in the roster or in an earlier download. */
+    private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
+        Set<String> texts = classroom.textHashes(row);
+        return entry.person().sources().size() <= 1
+                && entry.results().values().stream()
+                        .map(each -> each.result().submitted())
+                        .allMatch(text -> text.isEmpty() || texts.contains(text));
+    }
+
+    private Feedback.GradedAssignment gradedAssignment(Assignment assignment, Entry entry, boolean isReleased) {
+        List<Scored> learnerResults = entry.resultsFor(assignment.exercises()).toList();
+        return new Feedback.GradedAssignment(
+                assignment.name(),
+                assignment.due().toInstant(),
+                grade(assignment.total().of(learnerResults)),
+                learnerResults.stream()
+                        .map(scored -> exercise(scored, isReleased))
+                        .toList());
+    }
+
+    /** Builds the feedback for one exercise. The reason for open points is left out, because it may name other learners. */
+    private Feedback.GradedExercise exercise(Scored scored, boolean isReleased) {
+        // Only released work gets translatable messages, because finding their templates reads the history and judges
+        // it again.
+        List<CheckResult> checks = isReleased && scored.result().verdict() != Outcome.PASS
+                ? attempts.translatableChecks(scored.result())
+                : scored.result().checks();
+        Stored receipt = isReleased && scored.result().verdict() == Outcome.FAIL
+                ? attempts.details(scored.result())
+                : Stored.NOTHING;
+        List<Sentence> notes = new ArrayList<>();
+        if (scored.result().nothingHandedIn()) {
+            notes.add(Feedback.NOTHING_HANDED_IN);
+        }
+        attempts.translatableLimits(scored.result()).forEach(limit -> notes.add(sentence(limit)));
+        scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
+        notes.addAll(scored.adjustment().notes());
+        notes.addAll(pointsOfChecks(scored));
+        checks.stream()
+                .filter(check ->
+                        check.verdict() == Outcome.SKIPPED && check.needs().isEmpty())
+                .forEach(check -> notes.add(
+                        Sentence.of(Feedback.SKIPPED, check.id(), SafeText.line(check.why(), MAX_TEXT_LENGTH))));
+        return new Feedback.GradedExercise(
+                scored.result().exercise(),
+                grade(Score.of(scored)),
+                notes,
+                scored.adjustment().comment(),
+                checks.stream()
+                        .filter(check -> check.verdict() == Outcome.FAIL)
+                        .map(check -> failed(check, receipt.headline(check)))
+                        .toList(),
+                failingCase(scored.result(), receipt));
+    }
+
+    /** Lists each check's points for a failed result. Empty without partial credit, so that feedback released earlier stays the same. */
+    private static List<Sentence> pointsOfChecks(Scored scored) {
+        if (!scored.result().hasShares() || scored.result().verdict() != Outcome.FAIL) {
+            return List.of();
+        }
+        return scored.points().beforeLateRule().stream()
+                .filter(each -> each.max().signum() > 0
+                        && !each.open()
+                        && scored.result().check(each.id()).isPresent())
+                .map(each -> Sentence.of(
+                        "{0}: {1} of {2} points", each.id(), Score.plain(each.earned()), Score.plain(each.max())))
+                .toList();
+    }
+
+    private static Feedback.FailedCheck failed(CheckResult check, Headline headline) {
+        return new Feedback.FailedCheck(
+                check.id(),
+                sentence(headline.text()),
+                sentence(headline.showsExpected() ? check.expected() : ""),
+                sentence(check.actual()));
+    }
+
+    /** Returns the failing case of the first failed check that has a failure page. */
+    private static Optional<FailingCase> failingCase(AttemptResult result, Stored receipt) {
+        return result.checks().stream()
+                .filter(check -> receipt.failurePage(result.exercise(), check).isPresent())
+                .findFirst()
+                .flatMap(check -> {
+                    History history = receipt.history().orElseThrow();
+                    Event failure = history.events().get(Collections.max(check.events()));
+                    return FailingCase.of(
+                            check.id(),
+                            check.events(),
+                            ScoringRun.upToPhaseOf(history, failure),
+                            receipt.submission().orElse(""));
+                });
+    }
+
+    private static Sentence sentence(String stored) {
+        return Sentence.of(SafeText.line(stored, MAX_TEXT_LENGTH));
+    }
+
+    private static Feedback.Grade grade(Score score) {
+        return new Feedback.Grade(
+                score.needsReview() ? Optional.empty() : Optional.of(Score.plain(score.earned())),
+                Score.plain(score.max()));
+    }
+}

@@ -1,0 +1,205 @@
+package quorumbook.repl.grading.batch;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import quorumbook.labs.Lab;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.engine.advice.ProgramWarnings;
+import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.grading.gradebook.ClassGrades;
+import quorumbook.repl.grading.imports.HandIns;
+import quorumbook.repl.grading.report.SubmissionMark;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.Outcome;
+import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Rubric;
+import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.run.BareProgram;
+
+/**
+ * Reviews the submitted texts for copies, use of the model answer, incomplete files, questionable points, and verdicts that differ from
+ * those at the learner's prompt. Only the versions that count are reviewed, so one learner's work from two laptops is not reported as a
+ * copy.
+ */
+final class SubmissionReview {
+    private final HandIns handIns;
+    private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
+
+    // These three maps are keyed by the id of the attempt.
+    private final Map<String, List<VerdictReview>> verdictReviews = new LinkedHashMap<>();
+    private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
+    private final Map<String, List<Sentence>> notes = new HashMap<>();
+
+    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, HandIns handIns) throws IOException {
+        this.handIns = handIns;
+        for (LessonId exercise : attempts.content().exercises()) {
+            Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
+            if (!texts.isEmpty()) {
+                // The members of a Moodle group share one attempt, so keep one result per attempt, or the attempt would
+                // get each note repeatedly.
+                Map<AttemptResult, String> textsOfDistinctAttempts = new LinkedHashMap<>(texts);
+                Set<String> seen = new HashSet<>();
+                textsOfDistinctAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
+                textsOfDistinctAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.content()));
+                findIncomplete(exercise, textsOfDistinctAttempts, attempts);
+                findSharedSeeds(exercise, texts.keySet());
+                findLeftOutCode(attempts.content().lab(exercise).orElseThrow(), texts);
+                SamePrograms programs = SamePrograms.of(attempts.content(), exercise, texts.values());
+                findCopies(exercise, texts, programs);
+                PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
+                texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
+
+                points.equalWorkWithUnequalPoints(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
+            }
+        }
+    }
+
+    private void compareWithPrompt(AttemptResult result, String text, CourseContent content) {
+        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingSeed(result, text, content))
+                .flatMap(Optional::stream)
+                .forEach(review -> {
+                    mark(result, review.mark());
+                    verdictReviews
+                            .computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                            .add(review);
+                });
+    }
+
+    /** Finds submissions with the same seed. That suggests a copy, because no two learners are given the same values. */
+    private void findSharedSeeds(LessonId exercise, Set<AttemptResult> results) {
+        results.stream()
+                .collect(Collectors.groupingBy(AttemptResult::seed, TreeMap::new, Collectors.toList()))
+                .forEach((seed, same) -> {
+                    if (areSeveralAuthors(same.stream())) {
+                        remarks(exercise)
+                                .add(Message.of(
+                                        "{0}: they handed in {1} of draw {2}, which is one attempt. Unless they work together or are the same person, all but one may have copied it.",
+                                        same.stream()
+                                                .map(AttemptResult::learner)
+                                                .sorted()
+                                                .toList(),
+                                        exercise,
+                                        Long.toString(seed)));
+                    }
+                });
+    }
+
+    private boolean areSeveralAuthors(Stream<AttemptResult> results) {
+        return results.map(handIns::author).distinct().count() > 1;
+    }
+
+    private List<String> remarks(LessonId exercise) {
+        return remarksByExercise.computeIfAbsent(exercise.toString(), any -> new ArrayList<>());
+    }
+
+    private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
+        List<String> learners = new ArrayList<>();
+        texts.forEach((result, text) -> {
+            List<Sentence> missing = BareProgram.of(attempts.content(), exercise, text)
+                    .filter(any -> result.verdict() == Outcome.FAIL)
+                    .flatMap(bare -> attempts.history(result).map(history -> bare.missing(result, history)))
+                    .orElse(List.of());
+            if (!missing.isEmpty()) {
+                notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
+                        .addAll(missing);
+                mark(result, SubmissionMark.INCOMPLETE);
+                learners.add(result.learner());
+            }
+        });
+        if (!learners.isEmpty()) {
+            remarks(exercise)
+                    .add(Message.of(
+                            "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
+                            exercise, learners));
+        }
+    }
+
+    private void findLeftOutCode(Lab lab, Map<AttemptResult, String> texts) {
+        texts.forEach((result, text) -> {
+            if (result.leftOutCode() || ProgramWarnings.hasSetUpInMain(text, lab)) {
+                mark(result, SubmissionMark.LEFT_OUT);
+            }
+        });
+    }
+
+    private void findCopies(LessonId exercise, Map<AttemptResult, String> texts, SamePrograms programs) {
+        Map<String, List<String>> byAnswer = new TreeMap<>();
+        texts.forEach((result, text) -> {
+            programs.add(result.learner(), text);
+            programs.publishedIn(text).ifPresent(answer -> {
+                byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(result.learner());
+                mark(result, SubmissionMark.PUBLISHED);
+            });
+            if (AnswerNote.in(text) == AnswerNote.OPENED) {
+                mark(result, SubmissionMark.ANSWER_OPENED);
+            }
+        });
+        byAnswer.forEach((answer, learners) -> remarks(exercise)
+                .add(Message.of(
+                        "{0}: the work of {1} has the code or a comment of the published answers/{0}/{2}.jsh. Points are unchanged.",
+                        exercise, learners, answer)));
+        Map<String, AttemptResult> byLearner =
+                texts.keySet().stream().collect(Collectors.toMap(AttemptResult::learner, each -> each));
+        for (List<String> group : programs.groups()) {
+            if (!areSeveralAuthors(group.stream().map(byLearner::get))) {
+                continue;
+            }
+            remarks(exercise)
+                    .add(Message.of(
+                            "{0}: the programs of {1} are the same apart from comments, layout and names. Their points are unchanged.",
+                            exercise, group));
+            group.stream().map(byLearner::get).forEach(result -> mark(result, SubmissionMark.SAME_AS_ANOTHER));
+        }
+    }
+
+    void mark(AttemptResult result, SubmissionMark mark) {
+        marks.computeIfAbsent(result.attempt(), any -> EnumSet.noneOf(SubmissionMark.class))
+                .add(mark);
+    }
+
+    /** Returns the remarks for the teacher. A questionable verdict gets no remark once the teacher has marked the work. */
+    List<String> remarks(List<Scored> marked, List<String> exercises) {
+        Map<String, List<VerdictReview>> unmarkedReviews = new LinkedHashMap<>(verdictReviews);
+        marked.forEach(each -> unmarkedReviews.remove(each.result().attempt()));
+        return Stream.concat(
+                        unmarkedReviews.values().stream()
+                                .flatMap(List::stream)
+                                .filter(each -> exercises.contains(each.exercise()))
+                                .map(VerdictReview::remark),
+                        exercises.stream().flatMap(id -> remarksByExercise.getOrDefault(id, List.of()).stream()))
+                .toList();
+    }
+
+    Map<String, Set<SubmissionMark>> marks() {
+        return marks;
+    }
+
+    /** Adds the notes that tell the learner about the review's findings. */
+    Scored withNotes(Scored scored) {
+        Adjustment adjustment = scored.adjustment();
+        if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {
+            for (VerdictReview review :
+                    verdictReviews.getOrDefault(scored.result().attempt(), List.of())) {
+                adjustment = adjustment.with(review.note());
+            }
+        }
+        for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {
+            adjustment = adjustment.with(note);
+        }
+        return scored.with(adjustment);
+    }
+}

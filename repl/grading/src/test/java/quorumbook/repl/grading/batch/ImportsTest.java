@@ -1,0 +1,220 @@
+package quorumbook.repl.grading.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import quorumbook.labs.cluster.Folders;
+
+/** Canvas's downloads and plain folders, which say little about their week. Ben is late in the first week, and repairs it in the second. */
+class ImportsTest extends WeeklyClass {
+    private Path first;
+    private Path second;
+
+    @BeforeEach
+    void upload() throws IOException {
+        served.formats = List.of("canvas");
+        first = download("submissions", "ana_101_1_tree.jsh=5", "ben_LATE_102_2_tree.jsh=2");
+        second = download(
+                "submissions (1)",
+                "ana_101_3_tree.jsh=5",
+                "ana_101_4_acl.jsh=5",
+                "ben_102_5_tree.jsh=5",
+                "ben_102_6_acl.jsh=4");
+    }
+
+    @Test
+    void aWrongAssignmentIsReplacedEvenByANewerDownloadOfThatWeek() throws Exception {
+        grade(first, "tree");
+        grade(second, "tree");
+        assertThat(points("tree")).contains("ben 10");
+        assertThat(notices()).contains("counts for week-1, but it looks like the download of week-2");
+
+        grade(download("submissions (1)", "cy_LATE_103_7_acl.jsh=5"), "acl");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 3.6", "cy 0");
+        assertThat(notices()).contains("Points of week-1 have changed", "week-1.csv");
+        assertThat(exported("canvas/week-1.csv")).contains("ben,102,,,,3.60").doesNotContain("cy");
+    }
+
+    @Test
+    void theSecondDownloadNeedsNoAssignmentAndNoneExportsEveryWeek() throws Exception {
+        grade(first);
+        grade(second);
+        assertThat(last.written().steps().get(0)).contains("week-2.csv");
+        assertThat(notices()).isEqualTo("[]");
+
+        gradeWithoutDownload();
+
+        assertThat(exported("canvas/gradebook.csv")).contains("week-1,week-2\r\n", "ben,102,,,,3.60,8.00");
+        assertThat(last.written().steps()).anyMatch(each -> each.contains("must not deduct again"));
+        assertThat(served.get(""))
+                .contains("Import 1, for week-1: submissions.", "Import 2, for week-2: submissions (1).");
+    }
+
+    @Test
+    void aDownloadAfterAWeekWithoutOneIsUnclear() {
+        assertThatThrownBy(() -> grade(second)).isInstanceOf(GradeRequest.UnclearException.class);
+    }
+
+    @Test
+    void aWithdrawnImportLeavesNoTraceAndCanBeGivenAgain() throws Exception {
+        grade(first, "tree");
+        String before = exported("verdicts.csv");
+        grade(download("other course", "zed_900_90_acl.jsh=5"), "acl");
+
+        served.withdrawn = List.of(2);
+        gradeWithoutDownload();
+        assertThat(exported("verdicts.csv")).isEqualTo(before);
+        assertThat(served.out.resolve("canvas/week-2.csv")).doesNotExist();
+
+        grade(folder.resolve("other course"), "acl");
+        assertThat(points("acl")).contains("zed 10");
+        served.withdrawn = List.of(9);
+        assertThatThrownBy(this::gradeWithoutDownload).hasMessageContaining("has no import 9");
+    }
+
+    @Test
+    void aDownloadCountsForTwoAssignmentsThatAreNamedTogether() throws Exception {
+        grade(second, "tree");
+        grade(second, "acl");
+        assertThat(points("tree")).isEmpty();
+        assertThat(notices()).contains("no longer count for week-1", "--assignment \"week-1\" --assignment \"week-2\"");
+
+        grade(second, "tree", "acl");
+        grade(second);
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 10");
+        assertThat(points("acl")).containsExactly("ana 10", "ben 8");
+    }
+
+    @Test
+    void namingAWeekThatHasItsOwnDownloadOnlyExportsIt() throws Exception {
+        grade(first, "tree");
+        grade(second, "tree", "acl");
+
+        assertThat(exported("canvas/gradebook.csv")).contains("ben,102,,,,3.60,8.00");
+    }
+
+    @Test
+    void withoutATermExercisesAreGradedOneAtATimeUntilTheyHaveTheirOwnDownload() throws Exception {
+        Files.delete(served.term);
+        grade(second, "tree");
+        grade(second, "acl");
+        assertThat(points("tree")).contains("ben 10");
+
+        grade(first, "tree");
+        grade(second, "acl");
+
+        assertThat(points("tree")).contains("ben 4");
+        assertThat(notices()).isEqualTo("[]");
+    }
+
+    @Test
+    void aMarkInAnotherWeekGetsThatWeeksFile() throws Exception {
+        grade(first, "tree");
+        grade(second, "acl");
+
+        served.post("marks", served.form("zookeeper/tree", "7", "", "ben_102"));
+
+        assertThat(served.get(""))
+                .containsSubsequence("download/canvas/week-1.csv", "Points of week-1 have changed", "<main>");
+        assertThat(served.get("download/canvas/week-1.csv")).contains("ben,102,,,,7.00");
+    }
+
+    @Test
+    void workInAnEarlierOrLaterUploadIsNamedAndShownWithItsVerdict() throws Exception {
+        grade(download("submissions", "ana_101_0_sync.jsh=4 ahead"), "tree");
+        grade(download("submissions (1)", "cy_103_8_tree.jsh=3 joined late", "cy_103_9_acl.jsh=5"), "acl");
+        assertThat(notices()).contains("where it does not count: cy (zookeeper/tree).");
+        assertThat(served.screen("zookeeper/tree", "cy_103"))
+                .contains("joined late", "from submissions (1)", "would earn 6/10", "check 4");
+
+        grade(download("submissions (2)", "ben_102_10_sync.jsh=5"), "sync");
+
+        assertThat(points("sync")).contains("ana 0");
+        assertThat(notices()).contains("where it does not count: ana (zookeeper/sync).");
+        assertThat(served.get("")).containsSubsequence("Submissions to read", "other upload", "<table");
+    }
+
+    @Test
+    void anAnonymousDownloadKeepsItsMarksWhenCanvasRevealsTheAuthors() throws Exception {
+        grade(download("hidden", "anon_x7Kq2_11_tree.jsh=5", "LATE_anon_Zz9aB_12_tree.jsh=2"), "tree");
+        assertThat(notices()).contains("Canvas hides the authors in import 1");
+        served.post("marks", served.form("zookeeper/tree", "7", "", "anon_Zz9aB"));
+
+        grade(download("revealed", "ana_101_11_tree.jsh=5", "team_1_LATE_102_12_tree.jsh=2"), "tree");
+
+        assertThat(exported("canvas/gradebook.csv")).contains("ana,101,,,,10.00", "team_1,102,,,,7.00");
+        assertThat(last.scores().changes().hasPendingLosses()).isFalse();
+        assertThat(notices()).isEqualTo("[]");
+    }
+
+    @Test
+    void workThatHasLeftAFolderCountsUntilItsImportIsWithdrawn() throws Exception {
+        served.formats = List.of();
+        Path inbox = download("inbox", "ana/tree.jsh=5", "docs/tree.jsh=1");
+        grade(inbox, "tree");
+        Folders.delete(inbox.resolve("docs"));
+
+        grade(download("inbox", "ben/tree.jsh=4"), "tree");
+        assertThat(points("tree")).containsExactly("ana 10", "ben 8", "docs 2");
+        assertThat(notices()).contains("inbox no longer has all work of docs", "--withdraw 1");
+
+        served.withdrawn = List.of(1);
+        gradeWithoutDownload();
+        assertThat(points("tree")).containsExactly("ana 10", "ben 8");
+    }
+
+    @Test
+    void aFolderThatWasAlsoNamedForAWeekWithAnotherFolderIsNamed() throws Exception {
+        served.formats = List.of();
+        grade(download("one", "ana/tree.jsh=2", "ben/tree.jsh=2"), "tree");
+        Path two = download("two", "ana/tree.jsh=5", "ana/acl.jsh=5", "ben/acl.jsh=5");
+        grade(two, "tree");
+
+        grade(two, "acl");
+
+        assertThat(notices()).contains("two also counts for week-1", "--withdraw 2");
+    }
+
+    @Test
+    void anUnopenedFileLeavesTheEarlierVersionAndARefusedOneReplacesIt() throws Exception {
+        grade(first, "tree");
+        Path later = download("later", "ana_101_20_work.zip=damaged");
+        Files.write(later.resolve("ben_102_21_tree.jsh"), new byte[] {0, 1, 2, 0, 0});
+
+        grade(later, "tree");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben open");
+        assertThat(notices()).contains("The last upload of ana_101 cannot be graded, so an earlier version");
+        assertThat(last.scores().needsManualReview()).isTrue();
+    }
+
+    @Test
+    void aDeletedReceiptIsJudgedAgainFromTheImport() throws Exception {
+        grade(first, "tree");
+        served.close();
+        Folders.delete(first);
+        Folders.delete(served.out.resolve("receipts/ben_102"));
+
+        gradeWithoutDownload();
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 3.6");
+    }
+
+    @Test
+    void learnersWithOneDrawAreNamedWhicheverCommandHadThem() throws Exception {
+        String header = "5\n// zookeeper/tree, answered for draw 42\n";
+        grade(download("a", "ana_101_1_tree.jsh=" + header), "tree");
+        grade(download("b", "ben_102_2_tree.jsh=" + header + "zk ls /"), "tree");
+
+        assertThat(last.scores().findings())
+                .anyMatch(each -> each.startsWith("ana_101, ben_102: they handed in zookeeper/tree of draw 42"));
+    }
+}
