@@ -23,6 +23,7 @@ import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.grading.batch.GradeListener;
 import quorumbook.repl.grading.batch.GradeRequest;
 import quorumbook.repl.grading.batch.GradeRun;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.rubric.CourseChecks;
@@ -81,11 +82,13 @@ public final class LargeTerm implements GradeRun.Judge, GradeListener {
                 Rubric.defaults(CourseChecks.of(Answers.BOOK).exercises()),
                 new GradeRequest.Formats(List.of(), List.of(), false),
                 Optional.of(1L),
-                Optional.of(Instant.now()),
+                false,
+                Instant.now(),
                 false);
         try (Store store = Store.open(out)) {
             LargeTerm judge = new LargeTerm(new ReceiptResultStore(store, Answers.BOOK, "none", Duration.ofMinutes(5)));
-            GradeRun.read(request, GradedClassroom.FINDER, judge).grade(judge, List.of());
+            GradeRun.read(request, Questions.Given.NONE, GradedClassroom.FINDER, judge)
+                    .grade(judge, List.of());
         }
     }
 

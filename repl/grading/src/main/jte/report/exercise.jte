@@ -1,8 +1,10 @@
+@import java.util.Optional
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.grading.report.ExercisePart
 @import quorumbook.repl.grading.report.UntrustedText
 @import quorumbook.repl.grading.result.AttemptResult
 @import quorumbook.repl.grading.result.Outcome
+@import quorumbook.repl.grading.rubric.Scored
 @import quorumbook.repl.net.http.Templates
 @param ExercisePart part
 !{var scored = part.scored();}
@@ -21,7 +23,9 @@
     @if(scored.points().capped().isPresent())
         <p class="remark">${scored.points().capped().get()}</p>
     @endif
-    @if(result.verdict() == Outcome.UNKNOWN && scored.needsReview())
+    @if(!scored.questions().isEmpty())
+        @if(!result.trouble().equals(Optional.of(Scored.WAITS_FOR_ANSWER)))<p class="remark unknown">${Scored.WAITS_FOR_ANSWER}</p>@endif
+    @elseif(result.verdict() == Outcome.UNKNOWN && scored.needsReview())
         <p class="remark unknown">${Texts.of("The grader could not judge all of this work. That is not your fault, and your teacher decides the open points.")}</p>
     @endif
     @if(result.trouble().isPresent())

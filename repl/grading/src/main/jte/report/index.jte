@@ -11,6 +11,11 @@
             !{var served = page.served().get();}
             <div class="actions">@if(!served.downloads().isEmpty())${Texts.of("Download a gradebook:")}@endif
                 @for(var format : served.downloads())<a class="button" href="download/${format}">${format}</a>@endfor
+                @if(!served.otherDownloads().isEmpty())
+                    <details class="help"><summary>${Texts.of("Other assignments")}</summary>
+                        <p class="actions">@for(var file : served.otherDownloads())<a class="button" href="download/${file}">${file}</a>@endfor</p>
+                    </details>
+                @endif
                 @if(!served.notes().isEmpty())
                     <details class="help"><summary>${Texts.of("Before you import it")}</summary>@for(var note : served.notes())<p class="about">${note}</p>@endfor</details>
                 @endif
@@ -30,9 +35,11 @@
         @if(page.gradebook().learners().isEmpty())
             <p>${Texts.of("There are no results yet. Nobody's submission has been judged.")}</p>
         @else
+            @template.report.questions(page)
             @template.report.notices(page)
             @template.report.matrix(page)
             @template.report.overrides(page)
+            @template.report.answers(page)
             @template.report.mistakes(page)
         @endif
         @if(!page.gradebook().imports().isEmpty())

@@ -11,6 +11,7 @@
     <label>${Texts.of("Points")} <input name="points" inputmode="decimal" size="5" placeholder="${Score.of(screen.byGrader()).shortText()}" value="${screen.work(shown).teacherPointsText()}"> / ${Score.plain(shown.points().max())}</label>
     <p class="about">${Texts.of("If you leave them empty, the points follow the grader.")}</p>
     <label>${Texts.of("Comment for the learner")} <textarea name="comment" placeholder="${Texts.of("Shift+Enter starts a new line.")}" rows="3"></textarea></label>
+    <p class="caution" id="unsaved" hidden>${Texts.of("What you have typed is not saved.")} <button type="button" id="discard">${Texts.of("Discard it")}</button></p>
     @if(shown.is(Adjustment.Flag.LATE))<p class="caution">${Texts.of("This work is late. Points that you set replace any late penalty.")}</p>@endif
     <p class="actions">
         <button id="save" value="${screen.afterSaving()}">${Texts.of("Save and next")} <kbd>Enter</kbd></button>
@@ -38,7 +39,7 @@
         <p class="caution" id="lower" hidden>${Texts.of("These points are lower than the present ones of:")} <span></span></p>
         <p class="caution" id="replaced" hidden>${Texts.of("This replaces the points and comments that you gave to:")} <span></span></p>
         <p class="caution" id="drafts" hidden>${Texts.of("To save what you typed, return to:")} <span></span></p>
-        <button type="button" id="save-group" value="${screen.afterGroup()}">${Texts.of("Save for the selected")} (<span></span>)</button>
+        <button type="button" id="save-group" value="${screen.afterGroup()}" data-question="${Texts.of("The learner whose work you see is not selected. Save this mark for these others?")}">${Texts.of("Save for the selected")} (<span></span>)</button>
     </div>
     <p class="actions"><a href="${screen.afterGroup()}">${Texts.of("Skip this group")}</a></p>
 </form>

@@ -12,6 +12,7 @@
     <main class="marking">
         <section>
             <h1><bdi>${page.name(result.learner())}</bdi> <code>${result.exercise()}</code></h1>
+            @if(!screen.about().isEmpty())<p class="about"><bdi>${screen.about()}</bdi></p>@endif
             @for(var other : screen.otherVersions())
                 <details class="remark">
                     <summary>${Texts.of("Another version was handed in, and does not count. Show its code")}</summary>
@@ -22,6 +23,9 @@
         </section>
         <section class="findings" tabindex="0">
             <p><b>${Texts.of("From the grader: {0}", Score.of(screen.byGrader()).fractionText())}</b> <a href="${page.link(result.learner())}#${screen.group().exercise().anchor()}">${Texts.of("The learner's feedback")}</a></p>
+            @for(var each : screen.shown().questions())
+                @template.report.question(each.id(), each.text(), each.choices(), each.placeholder(), true)
+            @endfor
             @for(var other : screen.uncounted().stream().toList())
                 <p class="remark">${Texts.of("This code is from {0}, and does not count. Before any late rule, it would earn {1}. To count it, type its points.", other.source(), Score.of(other.scored()).fractionText())}</p>
             @endfor

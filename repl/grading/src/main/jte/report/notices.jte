@@ -46,10 +46,6 @@
         <h2 id="look">${Texts.of("Submissions to read")} (${page.changed().size() + page.openCases().size() + page.toReview().stream().mapToInt(group -> group.members().size()).sum()})</h2>
         @if(page.served().isEmpty())
             <p class="about">${Texts.of("To mark them, repeat the grade command with --web. Or copy a line into overrides.csv, add points or a comment, and grade again.")}</p>
-        @else
-            @for(var exercise : page.served().get().toRescale())
-                <button class="rescale" value="${exercise}">${Texts.of("Rescale the marks of {0} to the new maximum", exercise)}</button>
-            @endfor
         @endif
         @template.report.shortList(cssClass = "unknowns", shown = 3, items = items)
     </section>

@@ -3,9 +3,12 @@ package quorumbook.repl.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.batch.GradeRun;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.intake.Intake;
 import quorumbook.repl.grading.intake.Intakes;
+import quorumbook.repl.grading.intake.Revision;
 import quorumbook.repl.grading.intake.SubmittedAnswer;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.page.Page;
@@ -35,25 +38,33 @@ final class DryRun {
             each.pairs().forEach(pair -> page.line(Span.plain(pair)));
             each.remarks().forEach(remark -> page.line(Span.warning(remark)));
         });
-        long answers = intakes.learners().stream()
-                .flatMap(each -> each.exercises().values().stream())
-                .filter(SubmittedAnswer.Text.class::isInstance)
-                .count();
+        List<Question> questions = run.gradeClass().questionsAboutSubmissions();
+        questions.forEach(each -> page.line(Span.warning(each.text())));
+        int answers = intakes.learners().stream()
+                .mapToInt(each -> readable(each).size())
+                .sum();
         long unreadable =
                 intakes.learners().stream().filter(Intake::hasUngradableAnswer).count();
         String counts = "Learners: %d. Answers to grade: %d. Learners with something unreadable: %d."
                 .formatted(intakes.learners().size(), answers, unreadable);
         page.gap().line(Span.plain(counts)).line(Span.faint("Nothing was run or written."));
         screen.show(page.build());
-        return unreadable > 0
-                || matching.stream().anyMatch(each -> !each.unmatched().isEmpty());
+        return unreadable > 0 || !questions.isEmpty();
+    }
+
+    /** The exercises that have a text, in the last attempt or an earlier one. */
+    private static List<String> readable(Intake intake) {
+        return Stream.concat(
+                        intake.exercises().entrySet().stream()
+                                .filter(each -> each.getValue() instanceof SubmittedAnswer.Text)
+                                .map(Map.Entry::getKey),
+                        intake.revisions().stream().map(Revision::exercise))
+                .distinct()
+                .toList();
     }
 
     private static String describeAnswers(Intake intake) {
-        List<String> readable = intake.exercises().entrySet().stream()
-                .filter(each -> each.getValue() instanceof SubmittedAnswer.Text)
-                .map(Map.Entry::getKey)
-                .toList();
+        List<String> readable = readable(intake);
         String answers = readable.isEmpty() ? "no answer" : String.join(", ", readable);
         return intake.hasUngradableAnswer() ? answers + "; something cannot be read" : answers;
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.cli.terminal.ProgressScreen;
+import quorumbook.repl.cli.terminal.StandardInput;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
@@ -31,6 +33,8 @@ import quorumbook.repl.grading.batch.GradeRequest;
 import quorumbook.repl.grading.batch.GradeRun;
 import quorumbook.repl.grading.batch.LiveClass;
 import quorumbook.repl.grading.batch.StoredAttempts;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.queue.GraderVersion;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
@@ -38,6 +42,7 @@ import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Term;
+import quorumbook.repl.i18n.LanguageSetting;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.AppContext;
@@ -58,7 +63,8 @@ import quorumbook.repl.runtime.AppContext;
             "or --seed judges the given submissions again.",
             "",
             "Exit codes: 0 everything was judged, 2 some results need your review, 3 wrong",
-            "usage, 4 Quorumbook or its servers failed, 130 stopped by Ctrl-C."
+            "usage or a question about a whole download, 4 Quorumbook or its servers failed,",
+            "130 stopped by Ctrl-C."
         })
 final class GradeCli implements Callable<Integer>, GradeOptions {
     static final int STOPPED = 130;
@@ -78,6 +84,12 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
             paramLabel = "NUMBER",
             description = "Take back these imports, which the report lists. Receipts and marks are kept.")
     private List<Integer> withdrawnImports = new ArrayList<>();
+
+    @Option(
+            names = "--answer",
+            paramLabel = "ID=ANSWER",
+            description = "Answer a question that grade has printed. The answer 'open' takes it back.")
+    private Map<String, String> answers = new LinkedHashMap<>();
 
     @Option(names = "--one", description = "Treat each path as one learner, even if it looks like a class.")
     private boolean oneLearnerPerPath;
@@ -155,10 +167,13 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private final TermOption termOption = new TermOption();
 
     private Optional<RememberedFiles> rememberedFiles = Optional.empty();
-    /** The files that the latest request used, by the name of their option. */
+    /** The files that the requests have used, by the name of their option. */
     private final Map<String, Path> usedFiles = new LinkedHashMap<>();
 
     private List<Path> worksheets = List.of();
+
+    /** The options that the answers at the terminal stand for. */
+    private final List<String> typedAtPrompt = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
@@ -166,10 +181,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         ProgressScreen screen = ProgressScreen.ofStandardStreams(System.getenv());
         GradeProgress progress = new GradeProgress(screen);
         try {
-            GradeRun run = progress.runStep("reading the submissions", step -> {
-                CourseContent content = Quorumbook.loadCourse(spec);
-                return GradeRun.read(Usage.checked(spec, () -> request(content)), GradedClassroom.FINDER, progress);
-            });
+            GradeRun run = read(progress, screen);
             List<String> optionRemarks = check(run);
 
             Optional<QueueOption.Target> target = queue.target(screen);
@@ -183,10 +195,58 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     .forEach(each -> screen.show(Page.of(Span.warning(each))));
             return DryRun.show(run, screen) ? UNKNOWN : 0;
         } catch (GradeRequest.UnclearException e) {
-            throw Usage.wrong(spec, TermOption.explain(e, spec.commandLine().getParseResult(), submissions));
+            throw Usage.wrong(
+                    spec, GradeQuestions.explain(e, spec.commandLine().getParseResult(), submissions, typedAtPrompt));
         } catch (GradeRequest.InvalidException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Reads the submissions. At a terminal, it asks the questions that concern a whole download, and reads again with the answers. */
+    private GradeRun read(GradeProgress progress, ProgressScreen screen) throws IOException {
+        while (true) {
+            try {
+                GradeRun run = progress.runStep("reading the submissions", step -> {
+                    GradeRequest request = Usage.checked(spec, () -> request(content()));
+                    return GradeRun.read(
+                            request,
+                            new Questions.Given(Map.copyOf(answers), termOption.impliedAnswers()),
+                            GradedClassroom.FINDER,
+                            progress);
+                });
+                if (!dryRun) {
+                    run.requireAnswersForNewImports();
+                }
+                return run;
+            } catch (GradeRequest.UnclearException unclear) {
+                boolean isAboutOnePath = !unclear.withoutAssignment().isEmpty()
+                        && !unclear.withoutAssignment().containsAll(submissions);
+                if (isAboutOnePath || !StandardInput.isTerminal() || !screen.isRepainted()) {
+                    throw unclear;
+                }
+                for (Question question : unclear.questions()) {
+                    String answer = GradeQuestions.ask(question, screen).orElseThrow(() -> unclear);
+                    if (unclear.withoutAssignment().isEmpty()) {
+                        answers.put(question.id(), answer);
+                        typedAtPrompt.addAll(List.of("--answer", question.id() + "=" + answer));
+                    } else {
+                        termOption.choose(answer);
+                        typedAtPrompt.addAll(List.of("--assignment", answer));
+                    }
+                }
+            }
+        }
+    }
+
+    /** The course, in the language that this command or the last one has asked for. */
+    private CourseContent content() {
+        CourseContent content = Quorumbook.loadCourse(spec);
+        Optional<String> requested = LanguageSetting.requested(Quorumbook.language(spec), System.getenv());
+        return remembered()
+                .language(requested)
+                .filter(any -> requested.isEmpty())
+                .map(content::withLanguage)
+                .orElse(content);
     }
 
     private Page describeOptionsInUse(GradeRequest request) {
@@ -208,8 +268,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 .toList();
     }
 
-    /** Returns the file given for the option, or else the file from an earlier run that the grades folder remembers. */
-    private Optional<Path> file(String option, Optional<Path> given) {
+    private RememberedFiles remembered() {
         if (rememberedFiles.isEmpty()) {
             rememberedFiles = Optional.of(new RememberedFiles(
                     out,
@@ -218,7 +277,12 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     Stream.concat(termOption.assignments().stream(), exercises.stream())
                             .toList()));
         }
-        Optional<Path> file = rememberedFiles.get().file(option, given);
+        return rememberedFiles.get();
+    }
+
+    /** Returns the file given for the option, or else the file from an earlier run that the grades folder remembers. */
+    private Optional<Path> file(String option, Optional<Path> given) {
+        Optional<Path> file = remembered().file(option, given);
         file.ifPresent(each -> usedFiles.put(option, each));
         return file;
     }
@@ -227,7 +291,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     public GradeRequest request(CourseContent content) {
         GradeRequest.Formats chosenFormats = formats.chosenFormats(spec);
         Term term = termOption.read(content, file("--term", termOption.file()));
-        List<String> names = termOption.exercises(term, exercises);
+        Instant now = Instant.now();
+        List<String> names = termOption.exercises(term, exercises, now);
         List<LessonId> namedExercises = names.isEmpty() ? List.of() : Exercises.named(names, content, spec);
         List<String> ids = namedExercises.stream().map(LessonId::toString).toList();
         worksheets = formats.worksheets(oneLearnerPerPath ? List.of() : submissions);
@@ -251,7 +316,8 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                 points,
                 chosenFormats,
                 seed,
-                termOption.asOf(exercises),
+                termOption.isNamed(exercises),
+                now,
                 acceptsChanges);
     }
 
@@ -271,10 +337,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         if (seconds < 1 || jobs.filter(each -> each < 1).isPresent()) {
             throw new GradeRequest.InvalidException("--jobs and --time take numbers from 1 on.");
         }
-        return Stream.concat(
-                        termOption.monthsLateWarnings(term.assignments(), run.gradeClass()).stream(),
-                        rubric.remark(run).stream())
-                .toList();
+        return rubric.remark(run).stream().toList();
     }
 
     /** A course is compiled and run without a sandbox, so it must not overlap a folder into which a learner can put files. */
@@ -292,7 +355,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int grade(GradeRun run, List<String> remarks, Optional<QueueOption.Target> target, ProgressScreen screen)
             throws IOException, InterruptedException {
         try (Store store = StepProgress.during(screen, "verifying the receipts", step -> Store.open(out, step))) {
-            rememberedFiles.orElseThrow().save(store);
+            remembered().save(store);
             Optional<GradeRun.Finished> finished = judge(run, remarks, target, store, screen);
             if (finished.isEmpty()) {
                 return STOPPED;
@@ -328,11 +391,15 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private int finish(GradeRun run, GradeRun.Finished finished, StoredAttempts attempts, ProgressScreen screen)
             throws IOException {
         screen.show(GradeSummary.page(finished, run.input().warnings(), web));
+        screen.show(GradeQuestions.page(finished.written().questions(), commandToAnswer()));
         Optional<String> abortReason = finished.judged().abortReason();
         if (abortReason.isPresent()) {
             throw new ClusterException(
                     "Ended, since no servers could be had for several submissions in a row. What is judged is kept in %s. %s doctor may tell what is wrong here; once it is mended, type the same command to go on from there. The reason: %s"
                             .formatted(out, Platform.LAUNCHER, abortReason.get()));
+        }
+        if (!finished.unusedAnswers().isEmpty()) {
+            throw new GradeRequest.InvalidException(String.join("\n", finished.unusedAnswers()));
         }
         Term term = run.request().term();
         if (finished.scores().changes().hasPendingLosses()) {
@@ -345,6 +412,21 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
                     "preparing the feedback",
                     step -> classroom.release(finished.scores(), attempts, termOption.toRelease(term))));
         }
-        return finished.scores().needsManualReview() || !finished.written().isComplete() ? UNKNOWN : 0;
+        boolean isFinal = !finished.scores().needsManualReview()
+                && finished.written().questions().isEmpty()
+                && finished.written().isComplete();
+        return isFinal ? 0 : UNKNOWN;
+    }
+
+    /** The options that select this grades folder again. An answer can make a text count that has to be judged. */
+    private List<String> commandToAnswer() {
+        return Stream.of("--out", "--course", "--runtime", "--trust", "--sandbox")
+                .flatMap(name ->
+                        Stream.ofNullable(spec.commandLine().getParseResult().matchedOption(name)))
+                .flatMap(option -> Stream.concat(
+                        Stream.of(option.longestName()),
+                        option.originalStringValues().stream()
+                                .filter(any -> option.arity().max() > 0)))
+                .toList();
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
@@ -17,7 +16,6 @@ import quorumbook.repl.grading.batch.GradeRun;
 import quorumbook.repl.grading.batch.Remarks;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
-import quorumbook.repl.grading.imports.Problem;
 import quorumbook.repl.grading.report.ReportPages;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -102,12 +100,11 @@ final class GradeSummary {
         return page.build();
     }
 
-    /** Describes the results whose points are open (undecided). Drafts are skipped, because they have a notice of their own. */
+    /** Describes the results whose points are open (undecided). Those that wait for an answer are skipped, because their questions are shown. */
     private static List<String> describeOpenPoints(ClassScores scores) {
         List<AttemptResult> open = scores.shownResults().stream()
-                .filter(Scored::needsReview)
+                .filter(each -> each.needsReview() && each.questions().isEmpty())
                 .map(Scored::result)
-                .filter(each -> !each.trouble().equals(Optional.of(Problem.DRAFT.reason())))
                 .toList();
         if (open.isEmpty()) {
             return List.of();

@@ -5,16 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.file.StoredFile;
+import quorumbook.repl.grading.imports.RelativePaths;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.StateFile;
 
-/** Remembers the roster, term file and rubric last used with a grades folder. Only paths are stored, so edits to the files apply. */
+/** Remembers the roster, term file, rubric and language last used with a grades folder. The files are stored as paths, so edits to the files apply. */
 final class RememberedFiles {
     private static final StateFile<Content> FILE = new StateFile<>("options.json", Content.class);
 
@@ -23,19 +24,21 @@ final class RememberedFiles {
     private final boolean acceptsChanges;
     private final String command;
     private final boolean repeatsLastCommand;
+    private Optional<String> language;
     private final Map<String, StoredPath> currentFiles = new TreeMap<>();
 
     /**
      * @param files the remembered files, by the name of their option
      * @param command a hash that identifies the submissions and exercises of the last command
      */
-    record Content(Map<String, StoredPath> files, String command) {}
+    record Content(Map<String, StoredPath> files, String command, Optional<String> language) {}
 
     /**
      * @param relative the path relative to the grades folder, which stays valid if the file and the folder are moved together
      * @param given whether the last command had the option
+     * @param sha256 of the file's content, by which it is recognized after a move
      */
-    record StoredPath(String relative, String absolute, boolean given) {}
+    record StoredPath(String relative, String absolute, boolean given, Optional<String> sha256) {}
 
     /** @param selectedNames the assignments and exercises that the command names */
     RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> selectedNames) {
@@ -51,6 +54,7 @@ final class RememberedFiles {
                         .toList()
                         .toString());
         Optional<Content> stored = FILE.read(out);
+        language = stored.flatMap(Content::language);
         previousFiles = stored.map(Content::files).orElse(Map.of());
         repeatsLastCommand =
                 !submissions.isEmpty() && stored.map(Content::command).equals(Optional.of(command));
@@ -65,9 +69,30 @@ final class RememberedFiles {
         Optional<Path> file = given.or(() -> rememberedFile(option));
         currentFiles.remove(option);
         file.map(each -> each.toAbsolutePath().normalize())
-                .ifPresent(each ->
-                        currentFiles.put(option, new StoredPath(relative(each), each.toString(), given.isPresent())));
+                .ifPresent(each -> currentFiles.put(
+                        option,
+                        new StoredPath(
+                                new RelativePaths(out).stored(each.toString()),
+                                each.toString(),
+                                given.isPresent(),
+                                sha256(each))));
         return file;
+    }
+
+    /** Returns the requested language, or else the remembered one. */
+    Optional<String> language(Optional<String> requested) {
+        Optional<String> remembered = language;
+        language = requested.or(() -> remembered);
+        return language;
+    }
+
+    private static Optional<String> sha256(Path file) {
+        try {
+            return Optional.of(Sha256.of(StoredFile.bytes(file)));
+        } catch (IOException unreadable) {
+            // The reader of that kind of file says what is wrong with it.
+            return Optional.empty();
+        }
     }
 
     private Optional<Path> rememberedFile(String option) {
@@ -77,9 +102,17 @@ final class RememberedFiles {
         if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
             return Optional.empty();
         }
-        Optional<Path> found = Stream.of(out.resolve(stored.relative()).normalize(), Path.of(stored.absolute()))
-                .filter(Files::exists)
-                .findFirst();
+        Path beside = out.resolve(stored.relative()).normalize();
+        Path original = Path.of(stored.absolute());
+        Optional<String> known = stored.sha256().or(() -> sha256(original));
+        // The marking page reads the files again after each edit, by when this run has accepted their places.
+        boolean hasMoved = !beside.equals(original) && !currentFiles.containsKey(option);
+        if (hasMoved && Files.exists(beside) && known.isPresent() && !known.equals(sha256(beside))) {
+            throw new IllegalArgumentException(Message.of(
+                    "The grades folder has moved, and {1} is not the file that earlier runs had as {0} {2}. Give the right one with {0}.",
+                    option, beside, stored.absolute()));
+        }
+        Optional<Path> found = Stream.of(beside, original).filter(Files::exists).findFirst();
         if (found.isEmpty() && !acceptsChanges) {
             throw new IllegalArgumentException(Message.of(
                     "Earlier runs had {0} {1}, and that file is gone. Give it with {0}, or add --accept-changes to go on without it.",
@@ -89,13 +122,7 @@ final class RememberedFiles {
         return found.map(each -> each.startsWith(here) ? here.relativize(each) : each);
     }
 
-    /** Returns the path relative to the grades folder, or the absolute path for a file on another Windows drive. */
-    private String relative(Path file) {
-        boolean hasSameRoot = Objects.equals(file.getRoot(), out.getRoot());
-        return (hasSameRoot ? out.relativize(file) : file).toString().replace('\\', '/');
-    }
-
     void save(Store store) throws IOException {
-        FILE.write(store, new Content(currentFiles, command));
+        FILE.write(store, new Content(currentFiles, command, language));
     }
 }

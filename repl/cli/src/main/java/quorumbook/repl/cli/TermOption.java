@@ -5,17 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.machine.Platform;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.batch.GradeClass;
 import quorumbook.repl.grading.batch.GradeRequest;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.page.Page;
@@ -69,66 +68,36 @@ final class TermOption {
     }
 
     /** The exercises to grade: those given with {@code --exercise}, and those of the chosen assignments. Empty means the whole course. */
-    List<String> exercises(Term term, List<String> givenExercises) {
-        List<Assignment> assignments =
-                asOf(givenExercises).map(term::pastAndCurrent).orElseGet(() -> named(term));
+    List<String> exercises(Term term, List<String> givenExercises, Instant now) {
+        List<Assignment> assignments = isNamed(givenExercises) ? named(term) : term.pastAndCurrent(now);
         return Stream.concat(givenExercises.stream(), assignments.stream().flatMap(each -> each.exercises().stream()))
                 .toList();
     }
 
-    /** The current time if the assignments are chosen by date, and empty if the command names assignments or exercises. */
-    Optional<Instant> asOf(List<String> givenExercises) {
-        return names.isEmpty() && givenExercises.isEmpty() ? Optional.of(Instant.now()) : Optional.empty();
+    /** False if the assignments are chosen by date. */
+    boolean isNamed(List<String> givenExercises) {
+        return !names.isEmpty() || !givenExercises.isEmpty();
     }
 
-    /** Returns the exception's message with the commands to run instead, which repeat the other options of this command. */
-    static String explain(GradeRequest.UnclearException unclear, ParseResult parsed, List<Path> submissions) {
-        List<String> options = new ArrayList<>(parsed.originalArgs());
-        options.remove("grade");
-        for (int i = options.size() - 1; i >= 0; i--) {
-            if (options.get(i).matches("(?s)--(assignment|exercise)(=.*)?")) {
-                options.subList(i, options.get(i).contains("=") ? i + 1 : i + 2).clear();
-            }
-        }
-        if (!submissions.isEmpty()) {
-            parsed.matchedPositional(0).originalStringValues().forEach(options::remove);
-        }
-        StringBuilder text = new StringBuilder(
-                unclear.getMessage() + "\nNothing is written. Check the name after --assignment, and run:");
-        unclear.runs()
-                .forEach((paths, assignment) -> text.append(Stream.of(
-                                paths.stream().filter(submissions::contains).map(Path::toString),
-                                Stream.of("--assignment", assignment.name()),
-                                options.stream())
-                        .flatMap(words -> words)
-                        .map(ShellWord::of)
-                        .collect(Collectors.joining(" ", "\n  " + Platform.LAUNCHER + " grade ", ""))));
-        return text.toString();
+    /** Takes the assignment that the teacher has typed when asked. */
+    void choose(String name) {
+        names = List.of(name);
+    }
+
+    Map<String, String> impliedAnswers() {
+        return dueTimesConfirmed ? Map.of("due", "right") : Map.of();
     }
 
     List<Assignment> toRelease(Term term) {
         return release ? named(term) : List.of();
     }
 
-    /**
-     * Returns a warning for each assignment whose due time is probably left over from an earlier academic term, unless
-     * {@code --confirm-due-times} was given.
-     */
-    List<String> monthsLateWarnings(List<Assignment> assignments, GradeClass gradeClass) {
-        return assignments.stream()
-                .filter(each -> !dueTimesConfirmed && each.isMonthsLate(gradeClass.firstArrivals(each)))
-                .map(each -> Message.of(
-                        "--term: Most work for {0} arrived months after it was due, at {1}. Check the year and month in {2}.",
-                        each.name(), DueTime.format(each.due()), termFile.orElseThrow()))
-                .toList();
-    }
-
-    /** Stops {@code --release} before it publishes grades that depend on a due time which {@link #monthsLateWarnings} reports. */
+    /** Stops {@code --release} while a due time may be left over from an earlier academic term. */
     void requireLikelyDueTimes(Term term, GradeClass gradeClass) {
-        List<String> warnings = monthsLateWarnings(toRelease(term), gradeClass);
-        if (!warnings.isEmpty()) {
+        List<Question> open = gradeClass.questionsAboutDueTimes(toRelease(term));
+        if (!open.isEmpty()) {
             throw new GradeRequest.InvalidException(
-                    warnings.get(0) + " Nothing is released. If the time is right, add --confirm-due-times.");
+                    open.get(0).text() + " Nothing is released. If the time is right, add --confirm-due-times.");
         }
     }
 
@@ -163,9 +132,7 @@ final class TermOption {
 
     /** Finds the assignment by name. {@code file} is the term's file, for the error message. */
     static Assignment named(String name, Term term, Path file) {
-        return term.assignments().stream()
-                .filter(each -> each.name().equalsIgnoreCase(name))
-                .findFirst()
+        return term.named(name)
                 .orElseThrow(() -> new IllegalArgumentException(Message.of(
                         "{0} has no assignment '{1}'. It has {2}.",
                         file,

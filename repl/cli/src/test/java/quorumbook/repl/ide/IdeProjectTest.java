@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.KnownLearners;
 import quorumbook.repl.grading.intake.SubmittedAnswer;
@@ -82,7 +81,7 @@ class IdeProjectTest {
     }
 
     private static SubmittedAnswer text(String submission) {
-        return new SubmittedAnswer.Text(submission, Sha256.of(submission));
+        return SubmittedAnswer.Text.of(submission);
     }
 
     private static void change(Path file, String from, String to) throws IOException {
@@ -290,8 +289,6 @@ class IdeProjectTest {
 
         assertThat(JavaSources.of(submission).orElseThrow().typeNames())
                 .containsExactly("LockSolution", "Lock", "Configuration", "Named");
-        assertThat(handedIn())
-                .containsExactly(
-                        Map.entry("zookeeper/lock", new SubmittedAnswer.Text(submission, Sha256.of(submission))));
+        assertThat(handedIn()).containsExactly(Map.entry("zookeeper/lock", SubmittedAnswer.Text.of(submission)));
     }
 }

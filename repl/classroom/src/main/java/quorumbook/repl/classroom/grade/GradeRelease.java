@@ -24,8 +24,8 @@ import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
 import quorumbook.repl.grading.batch.ClassScores;
-import quorumbook.repl.grading.batch.Remarks;
 import quorumbook.repl.grading.batch.StoredAttempts;
+import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.report.SubmissionMark;
@@ -97,7 +97,7 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
                 .filter(any -> !lost.isEmpty())
                 .map(any -> Message.of(
                         "This work passed /check at the prompt, and is released as failed: {0}. To change its points, write them into overrides.csv and release again.",
-                        Remarks.joinAbbreviated(lost)));
+                        NameList.of(lost)));
     }
 
     private static long countChangedGrades(

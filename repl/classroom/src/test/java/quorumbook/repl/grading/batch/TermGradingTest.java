@@ -29,6 +29,7 @@ import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -534,8 +535,10 @@ class TermGradingTest {
                         RUBRIC,
                         formats,
                         Optional.of(1L),
-                        Optional.empty(),
+                        true,
+                        classroom.clock.instant(),
                         false),
+                Questions.Given.NONE,
                 GradedClassroom.FINDER,
                 new SilentListener());
 

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.NameList;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.gradebook.AssignedExercises;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entries;
@@ -60,7 +62,7 @@ final class ClassScorer {
         namedExercises = gradeClass.work().scopes().allNamedExercises();
         notices.addAll(noticesOfRun);
         notices.addAll(gradeClass.fileRemarks());
-        gradeClass.matching().map(Matching::problems).ifPresent(notices::addAll);
+
         List<AttemptResult> latest = gradeClass
                 .handIns()
                 .latest()
@@ -71,7 +73,12 @@ final class ClassScorer {
         entries = new Entries(
                 results,
                 gradeClass.people(),
-                new Scoring(rubric, request.term(), own -> gradeClass.handIns().best(own, rubric, verdicts)));
+                new Scoring(
+                        rubric,
+                        request.term(),
+                        own -> gradeClass.handIns().best(own, rubric, verdicts),
+                        (person, scored) -> gradeClass.classQuestions().about(person, scored, gradeClass.handIns()),
+                        gradeClass.questions()));
         ClassGrades unmarked = entries.withoutMarks();
         remarksOfRun = Stream.concat(
                         gradeClass.matching().map(Matching::remarks).orElse(List.of()).stream(),
@@ -81,8 +88,7 @@ final class ClassScorer {
                 unmarked.results().stream().map(Scored::result).toList()));
         findingsOfGrader.addAll(newerJavaRemarks(unmarked));
         step.next("comparing the programs");
-        review = new SubmissionReview(
-                unmarked, new StoredAttempts(store, request.content()), rubric, gradeClass.handIns());
+        review = new SubmissionReview(unmarked, new StoredAttempts(store, request.content()), rubric, gradeClass);
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
         gradeClass.uncountedHandIns().forEach(each -> addUncounted(each, verdicts));
         exercises = exercises(List.of());
@@ -126,19 +132,20 @@ final class ClassScorer {
                 grades.results(each -> assigned.contains(each.result().exercise()) || each.needsReview());
         List<Scored> marked = shown.stream().filter(Scored::isMarked).toList();
         List<String> changed = marked.stream()
-                .filter(each -> each.is(Adjustment.Flag.CHANGED))
+                .filter(each ->
+                        each.is(Adjustment.Flag.CHANGED) && each.questions().isEmpty())
                 .map(ClassScorer::describeChange)
                 .toList();
         GradeClass current = gradeClass.with(overrides);
         List<String> exercisesOfRun = ClassScores.exercisesOfRun(current, exercises);
-        List<HandIn> unreadable =
-                gradeClass.handIns().unreadable().filter(current::isUnmarked).toList();
-        List<String> allNotices = notices(current, exercisesOfRun, unreadable);
-        boolean needsManualReview = current.hasUnmatched()
-                || shown.stream().anyMatch(Scored::needsReview)
-                || !changed.isEmpty()
-                || !unreadable.isEmpty()
-                || !gradeClass.work().learnersWithAmbiguousTimes().isEmpty();
+        List<String> allNotices = notices(current, exercisesOfRun);
+        List<Question> questions = Stream.concat(
+                        current.questionsAboutSubmissions().stream(),
+                        shown.stream().flatMap(each -> each.questions().stream()))
+                .distinct()
+                .toList();
+        boolean needsManualReview =
+                !questions.isEmpty() || shown.stream().anyMatch(Scored::needsReview) || !changed.isEmpty();
         List<String> findings = Stream.of(changed, findingsOfGrader, review.remarks(marked, exercisesOfRun))
                 .flatMap(List::stream)
                 .toList();
@@ -157,12 +164,12 @@ final class ClassScorer {
                 remarks,
                 review.marks(),
                 uncounted,
+                questions,
                 needsManualReview,
                 PointChanges.NONE);
     }
 
-    /** {@code unreadable} has the unreadable uploads without a mark. They are reported even if an earlier version is graded instead. */
-    private List<String> notices(GradeClass current, List<String> exercisesOfRun, List<HandIn> unreadable) {
+    private List<String> notices(GradeClass current, List<String> exercisesOfRun) {
         List<String> all = new ArrayList<>(current.overrides().remarks());
         all.addAll(new ImportNotices(current, exercisesOfRun).all());
         all.addAll(notices);
@@ -171,21 +178,12 @@ final class ClassScorer {
                 all.add(Message.of("The overrides of {0} count once that exercise is graded.", id));
             }
         }
-        unreadable.stream()
-                .filter(each -> gradeClass.handIns().isReplacedByEarlierText(each))
-                .forEach(each -> all.add(Message.of(
-                        "The last upload of {1} cannot be graded, so an earlier version of {0} counts. To confirm that, mark it with --web. The reason: {2}",
-                        each.exercise(),
-                        each.learner(),
-                        each.problem().orElseThrow().reason())));
         return all;
     }
 
     private static String describeChange(Scored marked) {
         return Message.of(
-                marked.points().exceedMaximum()
-                        ? "The mark of {0} for {1} is above the maximum, so the files for course sites leave it out. {2} Rescale it with --web, or edit {3}."
-                        : "Check the mark of {0} for {1}, which still counts. {2} Confirm it with --web, or edit or delete {3}.",
+                "Check the mark of {0} for {1}, which still counts. {2} Confirm it with --web, or edit or delete {3}.",
                 marked.result().learner(),
                 marked.result().exercise(),
                 marked.adjustment().changesText(),
@@ -205,7 +203,7 @@ final class ClassScorer {
         if (!others.isEmpty()) {
             notes.add(Message.of(
                     "A run without --term has also graded {0}. To include that work, name it with --assignment or --exercise.",
-                    Remarks.joinAbbreviated(others)));
+                    NameList.of(others)));
         }
         return stored.stream()
                 .filter(each -> namedExercises.contains(each.exercise()))

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
@@ -22,8 +23,8 @@ import quorumbook.repl.grading.term.Assignment;
  * @param remarks the remarks of the class report, without those about marks to check again, which the report lists separately
  * @param marks the flags that suggest a review of a submission, by the id of the attempt
  * @param uncounted work that does not count, by the id of the result that it could replace
- * @param needsManualReview whether points are open, or a submission is unmatched, unreadable or changed since its mark, or its time is
- *     ambiguous
+ * @param questions the open questions, without those about a course site's own grades
+ * @param needsManualReview whether points or questions are open, or a submission has changed since its mark
  */
 public record ClassScores(
         GradeClass gradeClass,
@@ -35,6 +36,7 @@ public record ClassScores(
         List<String> remarks,
         Map<String, Set<SubmissionMark>> marks,
         Map<String, ServedReport.Uncounted> uncounted,
+        List<Question> questions,
         boolean needsManualReview,
         PointChanges changes) {
     ClassScores with(PointChanges newChanges) {
@@ -48,6 +50,7 @@ public record ClassScores(
                 remarks,
                 marks,
                 uncounted,
+                questions,
                 needsManualReview,
                 newChanges);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,19 +12,18 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.batch.SiteFiles.SiteFile;
 import quorumbook.repl.grading.format.Formats;
+import quorumbook.repl.grading.gradebook.GradebookFile;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleWorksheet;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.rubric.Scored;
 
 /**
  * Writes the export formats of {@code --format}. Formats already in the grades folder are rewritten too, so that no file has old points.
  */
 public record Exports(GradeRequest request, ClassScores scores, StoredAttempts attempts) {
     static final String MOODLE = "moodle";
-
-    /** One written format. {@code path} is the file, or the folder if the format has several files of one kind. */
-    record Export(Path path, List<SiteFile> siteFiles) {}
 
     public static List<String> names() {
         List<String> names = new ArrayList<>(Formats.names());
@@ -98,45 +98,73 @@ public record Exports(GradeRequest request, ClassScores scores, StoredAttempts a
                         .isEmpty();
     }
 
-    Export write(String name, Path out) throws IOException {
+    static boolean isForSite(String name) {
+        return gradebook(name).filter(GradebookFormat::isForCourseSite).isPresent();
+    }
+
+    /** Writes a format that is not for a course site. Returns the file, or the folder if the format has several files of one kind. */
+    Path write(String name, Path out) throws IOException {
         if (name.equals(JplagFolders.NAME)) {
-            return new Export(JplagFolders.write(out, scores.grades(), attempts), List.of());
+            return JplagFolders.write(out, scores.grades(), attempts);
         }
         Path folder = out.resolve(name);
-        Optional<GradebookFormat> gradebook = gradebook(name);
-        if (gradebook.filter(GradebookFormat::isForCourseSite).isPresent()) {
-            return writeForSite(gradebook.get(), folder);
-        }
+        Optional<GradebookFile> gradebook = gradebook(name)
+                .map(each -> each.file(
+                        "gradebook",
+                        scores.grades(),
+                        scores.exercises(),
+                        scores.gradeClass().siteGrades()));
+        // The table has the report's columns. The other formats have a file for each exercise that was graded.
+        List<Scored> results =
+                name.equals("csv") ? scores.shownResults() : scores.grades().results();
         List<Path> files = gradebook.isPresent()
-                ? List.of(gradebook
-                        .get()
-                        .write(folder, scores.grades(), scores.exercises())
-                        .file())
+                ? List.of(AtomicFiles.write(
+                        folder.resolve(gradebook.get().name()), gradebook.get().content()))
                 : Formats.named(name)
                         .orElseThrow()
                         .write(
                                 folder,
-                                MissingFileNotes.addTo(scores.grades().results(), request),
+                                MissingFileNotes.addTo(results, request),
                                 scores.exercises().totals());
         Leftovers.remove(folder, files);
-        return new Export(files.size() == 1 ? files.get(0) : folder, List.of());
+        return files.size() == 1 ? files.get(0) : folder;
     }
 
-    private Export writeForSite(GradebookFormat format, Path folder) throws IOException {
+    List<SiteFile> siteFiles(String name) {
+        GradebookFormat format = gradebook(name).orElseThrow();
         SiteFiles site = new SiteFiles(scores);
-        List<SiteFile> files = new ArrayList<>(format.name().equals(MOODLE) ? site.writeWorksheets(folder) : List.of());
-        Optional<SiteFile> worksheet =
-                SiteFiles.covering(scores.exercisesOfRun(), files).stream().reduce((earlier, later) -> later);
+        List<SiteFile> files = new ArrayList<>(name.equals(MOODLE) ? site.worksheets() : List.of());
         if (refusal(format, scores.gradeClass()).isEmpty()) {
-            files.addAll(site.writeGradebooks(format, folder, roster(format, scores.gradeClass())));
+            files.addAll(site.gradebooks(format, roster(format, scores.gradeClass())));
         }
-        List<Path> paths = new ArrayList<>(files.stream().map(SiteFile::path).toList());
-        Path main = folder.resolve(worksheet.isPresent() ? "worksheet.csv" : "gradebook.csv");
-        if (worksheet.isPresent()) {
-            paths.add(AtomicFiles.write(main, Files.readAllBytes(worksheet.get().path())));
+        return files;
+    }
+
+    /** The file of this run: its last worksheet, or else the gradebook. */
+    SiteFile mainFile(List<SiteFile> files) {
+        return SiteFiles.covering(scores.exercisesOfRun(), files).stream()
+                .filter(each -> each.kind() == SiteFile.Kind.WORKSHEET)
+                .reduce((earlier, later) -> later)
+                .or(() -> files.stream()
+                        .filter(each -> each.kind() == SiteFile.Kind.WHOLE_RUN)
+                        .findFirst())
+                .orElse(files.get(files.size() - 1));
+    }
+
+    /** Writes the files, and a copy of this run's worksheet as {@code worksheet.csv}. */
+    Path writeForSite(List<SiteFile> files) throws IOException {
+        List<Path> paths = new ArrayList<>();
+        for (SiteFile each : files) {
+            paths.add(AtomicFiles.write(each.path(), each.file().content()));
         }
-        Leftovers.remove(folder, paths);
-        return new Export(paths.contains(main) ? main : paths.get(paths.size() - 1), files);
+        SiteFile main = mainFile(files);
+        if (main.kind() == SiteFile.Kind.WORKSHEET
+                && !Collections.disjoint(main.exercises(), scores.exercisesOfRun())) {
+            paths.add(AtomicFiles.write(
+                    main.folder().resolve("worksheet.csv"), main.file().content()));
+        }
+        Leftovers.remove(main.folder(), paths);
+        return main.path();
     }
 
     private static Optional<GradebookFormat> gradebook(String name) {

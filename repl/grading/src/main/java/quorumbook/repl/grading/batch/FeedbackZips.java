@@ -10,19 +10,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.batch.SiteFiles.SiteFile;
+import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
 import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.PageVersion;
 import quorumbook.repl.grading.report.ReportPages;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 
 /** Writes Moodle's zip of feedback pages for each assignment, and a copy named {@code moodle-feedback.zip} for this run's assignment. */
-record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts) {
+record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts, List<SiteFile> worksheets) {
     static final String FOLDER = "moodle-feedback";
 
     /** Writes all zips. Returns the zip of this run's assignment, and passes the warnings about that zip to {@code warnings}. */
@@ -35,20 +38,22 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
             List<String> exercises = files.exercises(moodleAssignment);
             List<String> withoutOwnPage = new ArrayList<>();
             List<MoodleFeedback.Page> pages = new ArrayList<>();
-            recipients(moodleAssignment, rows)
-                    .forEach((moodleId, entries) ->
-                            page(moodleId, entries, exercises, withoutOwnPage).ifPresent(pages::add));
-            if (pages.isEmpty()) {
-                continue;
+            String worksheet = files.fileName(moodleAssignment) + SiteFiles.WORKSHEET_ENDING;
+            recipients(moodleAssignment, rows).forEach((moodleId, entries) -> {
+                if (entries.stream().noneMatch(each -> keepsGradeOfSite(each, worksheet, exercises))) {
+                    page(moodleId, entries, exercises, withoutOwnPage).ifPresent(pages::add);
+                }
+            });
+            Path zip = path(out, files.fileName(moodleAssignment));
+            if (!pages.isEmpty()) {
+                written.add(MoodleFeedback.write(zip, pages));
             }
-            Path zip = MoodleFeedback.write(path(out, files.fileName(moodleAssignment)), pages);
-            written.add(zip);
             if (!Collections.disjoint(exercises, scores.exercisesOfRun())) {
-                current = Optional.of(zip);
+                current = pages.isEmpty() ? current : Optional.of(zip);
                 if (!withoutOwnPage.isEmpty()) {
                     warnings.accept(Message.of(
                             "{0} has no individual page for {1}, because Moodle takes one file for a whole group, and none for the default group. Attach them from {2}.",
-                            zip, Remarks.joinAbbreviated(withoutOwnPage), out.resolve(ReportPages.LEARNERS)));
+                            zip, NameList.of(withoutOwnPage), out.resolve(ReportPages.LEARNERS)));
                 }
             }
         }
@@ -62,7 +67,13 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         return current;
     }
 
-    static Path path(Path out, String assignment) {
+    /** The zip that goes with a worksheet, if it has been written. */
+    static Optional<Path> of(SiteFile worksheet, Path out) {
+        return Optional.of(path(out, worksheet.file().name().replace(SiteFiles.WORKSHEET_ENDING, "")))
+                .filter(zip -> worksheet.kind() == SiteFile.Kind.WORKSHEET && Files.exists(zip));
+    }
+
+    private static Path path(Path out, String assignment) {
         return out.resolve(FOLDER).resolve(assignment + ".zip");
     }
 
@@ -89,7 +100,15 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
         return recipients;
     }
 
-    /** If a group's members differ in points or comments, the shared page has only the verdicts, to hide their marks and lateness. */
+    /** Our page would contradict a grade that the teacher has given in Moodle. */
+    private boolean keepsGradeOfSite(Entry entry, String worksheet, List<String> exercises) {
+        return entry.pointsForCourseSite(exercises).isPresent()
+                && worksheets.stream()
+                        .anyMatch(each -> each.file().name().equals(worksheet)
+                                && !each.file().exported().contains(entry.key()));
+    }
+
+    /** A group gets a page only if its members have the same points. The page has a comment or note only if all of them have it. */
     private Optional<MoodleFeedback.Page> page(
             String moodleId, List<Entry> members, List<String> exercises, List<String> withoutOwnPage) {
         List<Entry> graded = members.stream()
@@ -97,20 +116,18 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                         .anyMatch(each ->
                                 !entry.absentExercises().contains(each.result().exercise())))
                 .toList();
-        boolean membersDiffer = graded.stream()
-                        .map(each -> summary(each.resultsFor(exercises)))
-                        .distinct()
-                        .count()
-                > 1;
-        if (membersDiffer || moodleId.isEmpty()) {
+        boolean pointsDiffer = differ(graded, exercises, each -> Score.of(each).fractionText());
+        boolean notesDiffer =
+                differ(graded, exercises, each -> each.adjustment().text());
+        if (pointsDiffer || notesDiffer || moodleId.isEmpty()) {
             graded.forEach(each -> withoutOwnPage.add(each.name()));
         }
-        if (graded.isEmpty() || moodleId.isEmpty()) {
+        if (graded.isEmpty() || pointsDiffer || moodleId.isEmpty()) {
             return Optional.empty();
         }
         Entry first = graded.get(0);
         List<Scored> results = first.resultsFor(exercises)
-                .map(each -> membersDiffer ? scores.request().rubric().scored(each.result()) : each)
+                .map(each -> notesDiffer ? each.with(each.adjustment().withoutTexts()) : each)
                 .toList();
         String name = graded.stream().map(Entry::name).collect(Collectors.joining(", "));
 
@@ -126,7 +143,11 @@ record FeedbackZips(ClassScores scores, ClassInfo info, StoredAttempts attempts)
                 () -> ReportPages.handOut(results, info.forOneLearner(first.key(), name), attempts::details)));
     }
 
-    private static String summary(Stream<Scored> results) {
-        return results.map(each -> each.points() + each.adjustment().text()).collect(Collectors.joining("\n"));
+    private static boolean differ(List<Entry> members, List<String> exercises, Function<Scored, String> part) {
+        return members.stream()
+                        .map(each -> each.resultsFor(exercises).map(part).toList())
+                        .distinct()
+                        .count()
+                > 1;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.imports.AssignmentTitle;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
@@ -55,28 +56,24 @@ record GivenWorksheets(GradeRequest request, Map<Path, Roster> byPath) {
                     .map(scopes::namedExercises)
                     .or(() -> hasDownloadWithoutWorksheet ? Optional.empty() : exercisesOf(file));
             if (exercises.isEmpty() && isForExport) {
-                throw new GradeRequest.UnclearException(
-                        "A grading worksheet takes the grade of one assignment, and it is not clear which.",
-                        Map.of(
-                                Stream.concat(request.submissions().stream(), Stream.of(file))
-                                        .toList(),
-                                request.assignments().get(request.assignments().size() - 1)));
+                throw GradeRequest.UnclearException.whichAssignment(
+                        Message.of(
+                                "A grading worksheet takes the grades of one assignment. Which one is {0} for?", file),
+                        Stream.concat(request.submissions().stream(), Stream.of(file))
+                                .toList(),
+                        request.term());
             }
             exercisesByWorksheet.put(file, exercises.orElse(List.of()));
         });
         return exercisesByWorksheet;
     }
 
-    /** The exercises of the only named assignment, else of the assignment in the file's name, else of the only due assignment. */
+    /** The exercises of the only assignment that is named or exists, or else of the assignment in the file's name. */
     private Optional<List<String>> exercisesOf(Path worksheet) {
-        if (request.assignments().size() <= 1) {
+        if ((request.isNamedByTeacher() ? request.assignments() : request.term().assignments()).size() <= 1) {
             return Optional.of(request.namedExercises());
         }
-        List<Assignment> due = request.assignments().stream()
-                .filter(each -> request.isDue(each, each.due()))
-                .toList();
-        return SiteDownload.mentionedIn(worksheet, request.term())
-                .or(() -> due.stream().findFirst().filter(any -> due.size() == 1))
+        return AssignmentTitle.inFileName(SiteDownload.name(worksheet), request.term())
                 .map(Assignment::exercises);
     }
 }

@@ -1,17 +1,18 @@
 package quorumbook.repl.grading.batch;
 
 import java.io.IOException;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
+import quorumbook.repl.grading.gradebook.SiteGrades;
 import quorumbook.repl.grading.imports.ClassWork;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.HandIns;
@@ -22,6 +23,8 @@ import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
+import quorumbook.repl.grading.report.ClassInfo;
+import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.People;
@@ -48,38 +51,58 @@ public record GradeClass(
         StableIds ids,
         HandIns handIns,
         Overrides overrides,
-        List<String> fileRemarks) {
+        List<String> fileRemarks,
+        Questions questions,
+        ClassQuestions classQuestions,
+        SiteGrades siteGrades) {
+    /** An autograder follows fixed rules, which its manual states. Its learner reads the result, and can hand in again. */
+    private static final Map<String, String> AUTOGRADER_ANSWERS =
+            Map.of("version", "1", "same", "yes", "extension", "nobody", "due", "right", "verdict", "stands");
+
     /** @throws IllegalArgumentException for a mistake in the teacher's files. Nothing is written. */
-    static GradeClass read(GradeRequest request, GradeInput input, Imports imports, List<Import> addedImports)
+    static GradeClass read(
+            GradeRequest request, Questions.Given answers, GradeInput input, Imports imports, List<Import> addedImports)
             throws IOException {
+        Questions questions = AnswersFile.read(
+                request.out(),
+                request.isAutograder() ? new Questions.Given(answers.typed(), AUTOGRADER_ANSWERS) : answers);
         ClassWork work = new ClassWork(
-                new Scopes(imports, request.term(), request.content().exerciseIds()), request.roster());
-        People people = people(request, input, work);
+                new Scopes(imports, request.term(), request.content().exerciseIds(), questions),
+                request.roster(),
+                questions);
+        People people = people(request, input, work, questions);
+
         List<String> problems = new ArrayList<>();
         Deadlines deadlines = Deadlines.of(request.term(), people, problems::add);
-        // Without a roster these problems are only remarks, because there are no ids to distinguish learners with the
-        // same name.
+        // Without a roster there are no ids that the term's file could use, so an ambiguous extension is a question.
         if (people.matching().isPresent() && !problems.isEmpty()) {
             throw new IllegalArgumentException(problems.get(0));
         }
-        List<String> remarks = new ArrayList<>(problems);
+        work.moodleAssignments().forEach(each -> grantExtensions(each, work, people, deadlines));
+        request.gradescope().ifPresent(metadata -> grantExtensions(metadata, request, people, deadlines));
+        ClassQuestions classQuestions = new ClassQuestions(request, work, people, deadlines, questions);
+
+        List<String> remarks = new ArrayList<>();
         people.matching().ifPresent(each -> remarks.addAll(each.roster().remarks()));
-        remarks.addAll(request.term().remarksWith(deadlines.unmatchedExtensions()));
-        GradeClass gradeClass = new GradeClass(
+        remarks.addAll(request.term().remarksWith(classQuestions.unclearExtensions()));
+        HandIns handIns = new HandIns(work.handIns(), deadlines, people, questions);
+        questions.requireFittingAnswers();
+        return new GradeClass(
                 request,
                 work,
                 addedImports,
                 people,
                 new StableIds(people),
-                new HandIns(work.handIns(), deadlines),
+                handIns,
                 readOverrides(request, people),
-                remarks);
-        work.moodleAssignments().forEach(gradeClass::grantExtensions);
-        request.gradescope().ifPresent(gradeClass::grantExtensions);
-        return gradeClass;
+                remarks,
+                questions,
+                classQuestions,
+                new SiteGrades(request.out(), questions));
     }
 
-    private static People people(GradeRequest request, GradeInput input, ClassWork work) throws IOException {
+    private static People people(GradeRequest request, GradeInput input, ClassWork work, Questions questions)
+            throws IOException {
         Set<String> keys = work.keys();
         if (work.imports().needMigration()) {
             keys.addAll(Store.learners(request.out()));
@@ -94,26 +117,30 @@ public record GradeClass(
         }
         Learners stored =
                 input.learners().withStudents(Learners.in(request.out()).students());
-        return People.of(work.learners(stored).mergedWith(new Learners(withoutWork, Map.of())), keys, roster);
+        return People.of(
+                work.learners(stored).mergedWith(new Learners(withoutWork, Map.of())), keys, roster, questions);
     }
 
-    private void grantExtensions(MoodleAssignment moodleAssignment) {
-        for (Assignment assignment : request.term().findByExercise(moodleAssignment.exercises())) {
+    private static void grantExtensions(
+            MoodleAssignment moodleAssignment, ClassWork work, People people, Deadlines deadlines) {
+        for (Assignment assignment : deadlines.term().findByExercise(moodleAssignment.exercises())) {
             for (MoodleRow row : moodleAssignment.rows().values()) {
                 row.ownDue()
                         .in(assignment.due().getZone())
-                        .ifPresent(due -> person(row)
-                                .ifPresent(person -> handIns.deadlines().extend(person, assignment, due)));
+                        .ifPresent(due -> work.participants()
+                                .student(row.cells().participant())
+                                .flatMap(people::of)
+                                .ifPresent(person -> deadlines.extend(person, assignment, due)));
             }
         }
     }
 
-    private void grantExtensions(GradescopeMetadata metadata) {
+    private static void grantExtensions(
+            GradescopeMetadata metadata, GradeRequest request, People people, Deadlines deadlines) {
         for (Assignment assignment : request.assignments()) {
             metadata.dueTimes().stream()
                     .flatMap(time -> time.in(assignment.due().getZone()).stream())
-                    .forEach(due ->
-                            people.all().forEach(person -> handIns.deadlines().extend(person, assignment, due)));
+                    .forEach(due -> people.all().forEach(person -> deadlines.extend(person, assignment, due)));
         }
     }
 
@@ -122,7 +149,18 @@ public record GradeClass(
     }
 
     GradeClass with(Overrides newOverrides) {
-        return new GradeClass(request, work, addedImports, people, ids, handIns, newOverrides, fileRemarks);
+        return new GradeClass(
+                request,
+                work,
+                addedImports,
+                people,
+                ids,
+                handIns,
+                newOverrides,
+                fileRemarks,
+                questions,
+                classQuestions,
+                siteGrades);
     }
 
     /** The teacher's roster together with the students of Moodle's worksheets. */
@@ -153,16 +191,25 @@ public record GradeClass(
                 .toList();
     }
 
-    /** The arrival time of each learner's first work for the assignment, where that time is known. */
-    public Collection<ZonedDateTime> firstArrivals(Assignment assignment) {
-        Map<String, ZonedDateTime> first = new HashMap<>();
-        work.handIns().stream()
-                .filter(each -> each.hasText() && assignment.exercises().contains(each.exercise()))
-                .forEach(each -> each.arrival()
-                        .in(assignment.due().getZone())
-                        .ifPresent(time ->
-                                first.merge(each.learner(), time, BinaryOperator.minBy(Comparator.naturalOrder()))));
-        return first.values();
+    /** The open questions about the due times of these assignments. */
+    public List<Question> questionsAboutDueTimes(List<Assignment> assignments) {
+        return assignments.stream()
+                .flatMap(each -> classQuestions.aboutDueTime(each).stream())
+                .toList();
+    }
+
+    /** The open questions about whole imports and unmatched submissions, which need no verdict. */
+    public List<Question> questionsAboutSubmissions() {
+        return Stream.concat(
+                        work.imports().active().stream().flatMap(each -> work.scopes().questionsAbout(each).stream()),
+                        people.openOwners().values().stream())
+                .toList();
+    }
+
+    /** Stores the answers, and the grades that have gone into files for a course site. */
+    void saveAnswers(Store store) throws IOException {
+        AnswersFile.save(questions, request.out(), store);
+        siteGrades.save(store);
     }
 
     /** The members' hand-ins that earn no points, such as drafts, where the member has no text that counts for that exercise. */
@@ -200,7 +247,19 @@ public record GradeClass(
                 .isPresent();
     }
 
-    boolean hasUnmatched() {
-        return people.matching().filter(each -> !each.unmatched().isEmpty()).isPresent();
+    /** What tells each person from a namesake, by their key. */
+    Map<String, ClassInfo.Details> details() {
+        Map<String, Set<String>> teams = new HashMap<>();
+        work.moodleAssignments().stream()
+                .filter(MoodleAssignment::hasGroups)
+                .flatMap(each -> each.rows().values().stream())
+                .forEach(row -> person(row)
+                        .ifPresent(person -> teams.computeIfAbsent(person.key(), any -> new TreeSet<>())
+                                .add(row.cells().cell(Column.GROUP))));
+        return people.all().stream()
+                .collect(Collectors.toMap(
+                        Person::key,
+                        each -> new ClassInfo.Details(
+                                each.id(), List.copyOf(teams.getOrDefault(each.key(), Set.of())))));
     }
 }

@@ -9,20 +9,19 @@ import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.Scope;
 import quorumbook.repl.grading.intake.Intakes;
 import quorumbook.repl.grading.intake.Learners;
-import quorumbook.repl.grading.term.Term;
 
 /**
  * The input of one {@code grade} command, which is added to the imports.
  *
  * @param intakes the submissions, with the exercises that the command has named
  * @param learners the learners of this run and of earlier runs
- * @param warnings warnings about signs that the teacher meant to grade another assignment
+ * @param warnings what the command does that the teacher may not have meant
  */
 public record GradeInput(
         List<Addition> additions, Intakes intakes, Learners learners, List<LiveClass> classes, List<String> warnings) {
     public record Addition(Imports.ReadSubmissions reading, Scope scope, List<Path> worksheets) {
-        Import addTo(Imports imports, Term term) throws IOException {
-            return imports.add(reading, scope, worksheets, term);
+        Import addTo(Imports imports, GradeRequest request) throws IOException {
+            return imports.add(reading, scope, worksheets, request.term(), request.now());
         }
     }
 
@@ -31,7 +30,7 @@ public record GradeInput(
         request.withdrawnImports().forEach(imports::withdraw);
         List<Import> added = new ArrayList<>();
         for (Addition each : additions) {
-            added.add(each.addTo(imports, request.term()));
+            added.add(each.addTo(imports, request));
         }
         return added;
     }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -20,6 +19,8 @@ import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.batch.SiteFiles.SiteFile;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.format.VerdictTable;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleFeedback;
@@ -41,8 +42,8 @@ public final class GradeOutputs {
     private final WriteFailures failures = new WriteFailures();
     private final ReportPages pages;
     private final Map<String, Output> outputs = new ConcurrentHashMap<>();
-    /** The files written for course sites, by the name of the format. */
-    private final Map<String, List<SiteFiles.SiteFile>> siteFiles = new ConcurrentSkipListMap<>();
+    /** The files for course sites that were made last, by the name of the format. */
+    private final Map<String, SiteAdvice> siteFiles = new ConcurrentHashMap<>();
 
     private volatile List<String> feedbackWarnings = List.of();
 
@@ -52,9 +53,15 @@ public final class GradeOutputs {
      * @param files the files of the formats that are not for a course site
      * @param steps instructions on which files to import into a course site
      * @param warnings what the teacher has to do about the files
+     * @param questions all open questions, including those about the course sites' own grades
      * @param isComplete false if a file could not be written
      */
-    public record WriteResult(List<Path> files, List<String> steps, List<String> warnings, boolean isComplete) {}
+    public record WriteResult(
+            List<Path> files,
+            List<String> steps,
+            List<String> warnings,
+            List<Question> questions,
+            boolean isComplete) {}
 
     record Download(String name, byte[] content) {}
 
@@ -98,7 +105,7 @@ public final class GradeOutputs {
         for (String format : exports(currentScores.get()).wantedFormats()) {
             step.next(Message.of("writing the format {0}", format));
             export(format, currentScores)
-                    .filter(any -> !siteFiles.containsKey(format))
+                    .filter(any -> !Exports.isForSite(format))
                     .ifPresent(exported::add);
         }
         step.next("writing the tables");
@@ -119,22 +126,70 @@ public final class GradeOutputs {
                 fromAdvice(scores, SiteAdvice::steps),
                 Stream.concat(warnings(scores).stream(), siteWarnings(scores).stream())
                         .toList(),
+                questions(scores, wantedSites(scores)),
                 failures.messages().isEmpty());
     }
 
     private Optional<Path> writeRemarks(ClassScores scores) throws IOException {
-        String text = Stream.of(scores.allRemarks(), siteWarnings(scores), fromAdvice(scores, SiteAdvice::allWarnings))
+        String text = Stream.of(
+                        questions(scores, wantedSites(scores)).stream()
+                                .map(GradeOutputs::describe)
+                                .toList(),
+                        scores.allRemarks(),
+                        siteWarnings(scores),
+                        fromAdvice(scores, SiteAdvice::allWarnings))
                 .flatMap(List::stream)
                 .distinct()
                 .collect(Collectors.joining("\n", "", "\n"));
         return Optional.of(AtomicFiles.write(out.resolve(Remarks.FILE), text));
     }
 
+    private static String describe(Question question) {
+        return Stream.concat(
+                        Stream.of(question.id() + ": " + question.text()),
+                        question.choices().stream().map(each -> "  " + each.value() + ": " + each.meaning()))
+                .collect(Collectors.joining("\n"));
+    }
+
     private <T> List<T> fromAdvice(ClassScores scores, Function<SiteAdvice, List<T>> part) {
-        return siteFiles.values().stream()
-                .filter(any -> !scores.changes().hasPendingLosses())
-                .flatMap(files -> part.apply(new SiteAdvice(scores, files)).stream())
+        return fromAdvice(scores, wantedSites(scores), part);
+    }
+
+    private <T> List<T> fromAdvice(ClassScores scores, List<String> sites, Function<SiteAdvice, List<T>> part) {
+        return sites.stream()
+                .flatMap(site -> part.apply(advice(site, scores)).stream())
                 .distinct()
+                .toList();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Comparing all points would take as long as making the files.
+    private SiteAdvice advice(String site, ClassScores scores) {
+        return siteFiles.compute(
+                site,
+                (name, last) -> last != null && last.scores() == scores
+                        ? last
+                        : new SiteAdvice(scores, exports(scores).siteFiles(site)));
+    }
+
+    private List<String> wantedSites(ClassScores scores) {
+        return exports(scores).wantedFormats().stream()
+                .filter(Exports::isForSite)
+                .toList();
+    }
+
+    /** The sites whose files the marking page offers: those of {@code --format}, or else all for which the class has ids. */
+    List<String> offeredSites(ClassScores scores) {
+        List<String> wanted = wantedSites(scores);
+        return wanted.isEmpty()
+                ? Exports.names().stream()
+                        .filter(name ->
+                                Exports.isForSite(name) && exports(scores).canWrite(name))
+                        .toList()
+                : wanted;
+    }
+
+    List<Question> questions(ClassScores scores, List<String> sites) {
+        return Stream.concat(scores.questions().stream(), fromAdvice(scores, sites, SiteAdvice::questions).stream())
                 .toList();
     }
 
@@ -147,9 +202,11 @@ public final class GradeOutputs {
         return fromAdvice(scores, each -> each.describeChanges(scores.changes().exercises()));
     }
 
-    /** The files of the assignments whose points have changed, each as {@code FORMAT/NAME}. */
-    List<String> changedFiles(ClassScores scores) {
-        return fromAdvice(scores, SiteAdvice::changedFiles).stream()
+    /** The names, such as {@code canvas/week-1.csv}, of the chosen files that have grades, each worksheet followed by its feedback. */
+    List<String> downloads(ClassScores scores, Function<SiteAdvice, List<SiteFile>> choice) {
+        return fromAdvice(scores, offeredSites(scores), choice).stream()
+                .filter(each -> !each.file().exported().isEmpty())
+                .flatMap(each -> Stream.concat(Stream.of(each.path()), FeedbackZips.of(each, out).stream()))
                 .map(file -> out.relativize(file).toString().replace('\\', '/'))
                 .toList();
     }
@@ -161,16 +218,13 @@ public final class GradeOutputs {
     private Optional<Path> export(String format, Supplier<ClassScores> currentScores) {
         return output(format).writeIfOutdated(currentScores, scores -> {
             if (!exports(scores).canWrite(format)) {
-                siteFiles.remove(format);
                 return Optional.empty();
             }
-            Exports.Export export = exports(scores).write(format, out);
-            if (export.siteFiles().isEmpty()) {
-                siteFiles.remove(format);
-            } else {
-                siteFiles.put(format, export.siteFiles());
-            }
-            return Optional.of(export.path());
+            return Optional.of(
+                    Exports.isForSite(format)
+                            ? exports(scores)
+                                    .writeForSite(advice(format, scores).files())
+                            : exports(scores).write(format, out));
         });
     }
 
@@ -180,7 +234,12 @@ public final class GradeOutputs {
         }
         List<String> warnings = new ArrayList<>();
         try (Translator.Scope ignored = attempts.content().translator().selectForThread()) {
-            return new FeedbackZips(scores, info(scores), attempts).write(out, warnings::add);
+            return new FeedbackZips(
+                            scores,
+                            info(scores),
+                            attempts,
+                            advice(Exports.MOODLE, scores).files())
+                    .write(out, warnings::add);
         } finally {
             feedbackWarnings = warnings;
         }
@@ -204,17 +263,35 @@ public final class GradeOutputs {
     }
 
     /**
-     * Creates the file in a temporary folder, because the teacher may have edited the copy in the grades folder, or have it open.
+     * Makes the file anew, because the teacher may have edited the copy in the grades folder, or have it open.
      *
-     * @param name a format, or one of the {@link #changedFiles}
+     * @param name a format, or one of the {@link #downloads}
      */
     Download download(String name, Supplier<ClassScores> currentScores) throws IOException {
         String format = name.replaceFirst("/.*", "");
-        export(format, currentScores);
+        ClassScores scores = currentScores.get();
+        if (format.equals(FeedbackZips.FOLDER)) {
+            output(MoodleFeedback.FILE).writeIfOutdated(currentScores, this::writeMoodleFeedback);
+            failures.of(out.resolve(MoodleFeedback.FILE)).ifPresent(message -> {
+                throw new IllegalArgumentException(message);
+            });
+            return new Download(name.replace('/', '-'), Files.readAllBytes(out.resolve(name)));
+        }
+        if (Exports.isWanted(format, scores.request())) {
+            export(format, currentScores);
+        }
+        if (Exports.isForSite(format)) {
+            List<SiteFile> files = advice(format, scores).files();
+            SiteFile chosen = files.stream()
+                    .filter(each -> name.equals(format + "/" + each.file().name()))
+                    .findFirst()
+                    .orElse(exports(scores).mainFile(files));
+            return new Download(
+                    format + "-" + chosen.file().name(), chosen.file().content());
+        }
         Path folder = Files.createTempDirectory("quorumbook-download");
         try {
-            Path main = exports(currentScores.get()).write(format, folder).path();
-            Path written = name.equals(format) ? main : folder.resolve(name);
+            Path written = exports(scores).write(format, folder);
             Path file = Files.isDirectory(written) ? written.resolve("gradebook.csv") : written;
             return new Download(format + "-" + file.getFileName(), Files.readAllBytes(file));
         } finally {
@@ -230,7 +307,11 @@ public final class GradeOutputs {
         return new Exports(scores.request(), scores, attempts);
     }
 
-    ClassInfo info(ClassScores scores) {
+    private ClassInfo info(ClassScores scores) {
+        return info(scores, wantedSites(scores));
+    }
+
+    ClassInfo info(ClassScores scores, List<String> sites) {
         GradebookFormat.Exercises exercises = scores.exercises();
         return new ClassInfo(
                 exercises.assigned(),
@@ -245,7 +326,10 @@ public final class GradeOutputs {
                                 fromAdvice(scores, SiteAdvice::describeOtherChangedAssignments))
                         .flatMap(List::stream)
                         .toList(),
-                new ImportList(scores.gradeClass()).all());
+                new ImportList(scores.gradeClass()).all(),
+                questions(scores, sites),
+                scores.gradeClass().questions().answered(),
+                scores.gradeClass().details());
     }
 
     /** Returns a warning for each file that does not have the current points. */
@@ -256,10 +340,11 @@ public final class GradeOutputs {
 
     /** Returns the instructions and warnings that the teacher should read before importing a file into a course site. */
     List<String> notes(ClassScores scores) {
+        List<String> sites = offeredSites(scores);
         return Stream.of(
-                        fromAdvice(scores, SiteAdvice::steps),
-                        siteWarnings(scores),
-                        fromAdvice(scores, SiteAdvice::allWarnings))
+                        fromAdvice(scores, sites, SiteAdvice::notes),
+                        feedbackWarnings,
+                        fromAdvice(scores, sites, SiteAdvice::allWarnings))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

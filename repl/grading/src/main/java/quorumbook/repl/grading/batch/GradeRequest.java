@@ -7,9 +7,11 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.course.DueTime;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -26,7 +28,7 @@ import quorumbook.repl.grading.term.Term;
  * @param isOneSubmissionPerPath whether each path is one learner's submission, even if it looks like the submissions of a whole class
  * @param namedExercises the exercises to grade, in the order of the syllabus; empty for the whole course
  * @param roster the teacher's own roster, as opposed to a worksheet
- * @param asOf the time that was used to choose the exercises from the term's assignments; empty if the teacher has named the exercises
+ * @param isNamedByTeacher false if the exercises are those of the assignments that were due at {@code now}, and of the next one
  * @param acceptsChanges whether the teacher accepts that marks, extensions or options of the last run are missing
  */
 public record GradeRequest(
@@ -42,7 +44,8 @@ public record GradeRequest(
         Rubric rubric,
         Formats formats,
         Optional<Long> seed,
-        Optional<Instant> asOf,
+        boolean isNamedByTeacher,
+        Instant now,
         boolean acceptsChanges) {
 
     public record Formats(List<Format> results, List<GradebookFormat> gradebooks, boolean jplag) {
@@ -70,26 +73,46 @@ public record GradeRequest(
         }
     }
 
-    /** It is not clear which assignment a download or worksheet belongs to, so the teacher has to name it. */
+    /** Questions that concern a whole download or folder, and that have to be answered before it is stored. */
     public static final class UnclearException extends IllegalArgumentException {
         private static final long serialVersionUID = 1;
 
-        private final transient Map<List<Path>, Assignment> runs;
+        private final transient List<Question> questions;
+        private final transient List<Path> withoutAssignment;
 
-        UnclearException(String message, Map<List<Path>, Assignment> runs) {
-            super(message);
-            this.runs = runs;
+        UnclearException(List<Question> questions, List<Path> withoutAssignment) {
+            super(questions.get(0).text());
+            this.questions = questions;
+            this.withoutAssignment = withoutAssignment;
         }
 
-        /** The {@code grade} commands to suggest instead: the submission paths of each command, with their likely assignment. */
-        public Map<List<Path>, Assignment> runs() {
-            return runs;
+        static UnclearException whichAssignment(String text, List<Path> paths, Term term) {
+            Question.Builder question = Question.about("assignment").orAny("NAME");
+            term.assignments()
+                    .forEach(each -> question.choice(each.name(), Message.of("due {0}", DueTime.format(each.due()))));
+            return new UnclearException(List.of(question.text(text)), paths);
+        }
+
+        public List<Question> questions() {
+            return questions;
+        }
+
+        /** The paths to give with {@code --assignment}, if that option answers the question; otherwise empty. */
+        public List<Path> withoutAssignment() {
+            return withoutAssignment;
         }
     }
 
     /** The term's assignments that have an exercise to grade. */
     List<Assignment> assignments() {
         return term.findByExercise(wantedExercises());
+    }
+
+    /** Whether the result goes to a platform and its learner, without a teacher who could answer a question. */
+    boolean isAutograder() {
+        return isOneSubmission()
+                && formats.gradebooks().isEmpty()
+                && formats.results().stream().anyMatch(each -> !each.name().equals("csv"));
     }
 
     /** Whether this is one learner's submission, as an autograder grades it. */
@@ -100,14 +123,6 @@ public record GradeRequest(
     /** Present when Gradescope's autograder runs this command. */
     Optional<GradescopeMetadata> gradescope() throws IOException {
         return isOneSubmission() ? GradescopeMetadata.in(out.resolve("gradescope")) : Optional.empty();
-    }
-
-    boolean isNamedByTeacher() {
-        return asOf.isEmpty();
-    }
-
-    Instant now() {
-        return asOf.orElseGet(Instant::now);
     }
 
     /** An assignment that the teacher has named counts as due, except for a learner whose own due time is later. */

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.ClassWork;
 import quorumbook.repl.grading.imports.EarlierReleaseMigration;
 import quorumbook.repl.grading.imports.HandIn;
@@ -15,6 +18,7 @@ import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Imports;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.imports.Verdicts;
+import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Person;
@@ -27,7 +31,7 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.store.WriteFailures;
 
 /** One run of {@code grade}: it imports the submissions, judges what has no verdict, computes all points and writes the outputs. */
-public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener listener) {
+public record GradeRun(Questions.Given answers, GradeInput input, GradeClass gradeClass, GradeListener listener) {
     /** Runs the grading tasks and stores their receipts, on this machine or through a queue. */
     public interface Judge {
         ReceiptResultStore resultStore();
@@ -42,28 +46,31 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
     /** The judged results. If servers could no longer be started, it also has the reason why the remaining tasks were not judged. */
     public record Judged(List<AttemptResult> results, StageTimes stageTimes, Optional<String> abortReason) {}
 
+    /** @param unusedAnswers why an answer of this command was not stored, for each such answer */
     public record Finished(
             Judged judged,
             Verdicts verdicts,
             ClassScores scores,
             GradeOutputs outputs,
             GradeOutputs.WriteResult written,
-            PointChangeTracker changeTracker) {}
+            PointChangeTracker changeTracker,
+            List<String> unusedAnswers) {}
 
     /**
      * Reads the submissions and the teacher's files, and writes nothing.
      *
      * @throws GradeRequest.InvalidException if there is nothing to grade, or for a mistake in a path or file
      */
-    public static GradeRun read(GradeRequest request, LiveClass.Finder classFinder, GradeListener listener)
+    public static GradeRun read(
+            GradeRequest request, Questions.Given answers, LiveClass.Finder classFinder, GradeListener listener)
             throws IOException {
         try {
             Imports imports = Imports.in(request.out());
             SubmissionReader reader = new SubmissionReader(request, imports, classFinder);
             GradeInput input = reader.read();
-            GradeClass gradeClass = GradeClass.read(request, input, imports, reader.addedImports());
+            GradeClass gradeClass = GradeClass.read(request, answers, input, imports, reader.addedImports());
             Exports.requireIds(gradeClass);
-            return new GradeRun(input, gradeClass, listener);
+            return new GradeRun(answers, input, gradeClass, listener);
         } catch (GradeRequest.UnclearException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -72,11 +79,11 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
     }
 
     /** Returns a run of the same submissions, after reading the imports and the teacher's files that {@code request} names again. */
-    GradeRun reread(GradeRequest request) throws IOException {
+    GradeRun reread(GradeRequest request, Questions.Given answers) throws IOException {
         try {
             Imports imports = Imports.in(request.out());
             List<Import> added = input.applyTo(imports, request);
-            return new GradeRun(input, GradeClass.read(request, input, imports, added), listener);
+            return new GradeRun(answers, input, GradeClass.read(request, answers, input, imports, added), listener);
         } catch (IllegalArgumentException e) {
             throw new GradeRequest.InvalidException(e);
         }
@@ -84,6 +91,43 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
 
     public GradeRequest request() {
         return gradeClass.request();
+    }
+
+    /** @throws GradeRequest.UnclearException for the questions that concern all of a new import, unless this command has left them open */
+    public void requireAnswersForNewImports() {
+        List<Question> open = Stream.concat(
+                        gradeClass.work().scopes().raisedByNewImports().stream(),
+                        gradeClass.addedImports().stream()
+                                .filter(gradeClass.work().imports()::isNew)
+                                .flatMap(this::questionsAboutAllTimes))
+                .filter(question -> answers.typed().keySet().stream()
+                        .noneMatch(id -> question.isNamedBy(id) || id.startsWith(question.id() + "/")))
+                .distinct()
+                .toList();
+        if (!open.isEmpty() && !request().isAutograder()) {
+            throw new GradeRequest.UnclearException(open, List.of());
+        }
+    }
+
+    /** If no upload of the import has a time, returns one question for each assignment in which that could change points. */
+    private Stream<Question> questionsAboutAllTimes(Import source) {
+        boolean hasNoTimes = source.worksheets().isEmpty()
+                && gradeClass.work().handIns().stream()
+                        .filter(each -> each.source().number() == source.number())
+                        .allMatch(HandIn::isUndated);
+        boolean isFromMoodle = gradeClass.work().imports().uploads(source).stream()
+                .anyMatch(each -> each.identity().site() == Identity.Site.MOODLE);
+        String text = Message.of(
+                isFromMoodle
+                        ? "{0} has no times, and there is a late rule. Give its grading worksheet with it. Or by how many days is all of its work late?"
+                        : "{0} has no times, and there is a late rule. By how many days is its work late?",
+                source.name());
+        List<Question.Choice> choices = List.of(
+                new Question.Choice("0", Message.of("All of it was punctual.")),
+                new Question.Choice(Questions.OPEN, Message.of("Grade it now, and ask for each learner.")));
+        return gradeClass.handIns().questionsAboutTimes(source).stream()
+                .filter(any -> hasNoTimes)
+                .map(each -> new Question(each.group(), each.group(), "", text, choices, "DAYS"));
     }
 
     /** Describes what this command changes in the imports. */
@@ -103,16 +147,22 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
         GradeRun run = listener.runStep("recording the imports", step -> {
             migrate(store);
             // The imports were read before the folder was locked, so another run may have changed them since.
-            GradeRun current = gradeClass.work().imports().areOutdated() ? reread(request()) : this;
+            GradeRun current = gradeClass.work().imports().areOutdated() ? reread(request(), answers) : this;
             current.save(store);
+            current.gradeClass.saveAnswers(store);
             return current;
         });
         listener.imported(run.describeImports());
         Results results = judge.prepare();
         long seed = RunSeed.chooseAndStore(request().out(), store, request().seed());
         boolean rejudges = judge.resultStore().rejudgingVersion().isPresent();
-        List<GradingTask> tasks =
-                listener.runStep("listing the work", step -> new WorkPlan(run.gradeClass, store).tasks(seed, rejudges));
+        List<GradingTask> tasks = listener.runStep("listing the work", step -> {
+            try {
+                return new WorkPlan(run.gradeClass, store).tasks(seed, rejudges);
+            } catch (IllegalArgumentException e) {
+                throw new GradeRequest.InvalidException(e);
+            }
+        });
         List<AttemptResult> finished = tasks.stream()
                 .flatMap(each -> judge.resultStore().finished(each).stream())
                 .toList();
@@ -155,13 +205,15 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
 
     /** Finds the texts that a new override refers to: those that earlier pages showed, or this run's texts if the exercise is new. */
     private BiFunction<Person, String, List<String>> textsSeenByTeacher() {
-        Scopes scopes = new Scopes(
-                Imports.in(request().out()),
-                request().term(),
-                request().content().exerciseIds());
+        Questions questions = AnswersFile.read(request().out(), Questions.Given.NONE);
+        Imports before = Imports.in(request().out());
+        request().withdrawnImports().forEach(before::withdraw);
+        Scopes scopes = new Scopes(before, request().term(), request().content().exerciseIds(), questions);
         HandIns stored = new HandIns(
-                new ClassWork(scopes, request().roster()).handIns(),
-                gradeClass.handIns().deadlines());
+                new ClassWork(scopes, request().roster(), questions).handIns(),
+                gradeClass.handIns().deadlines(),
+                gradeClass.people(),
+                questions);
         return (person, exercise) -> lastTexts(stored.has(exercise) ? stored : gradeClass.handIns(), person, exercise);
     }
 
@@ -185,7 +237,9 @@ public record GradeRun(GradeInput input, GradeClass gradeClass, GradeListener li
         GradeOutputs.WriteResult written =
                 listener.runStep("writing the pages", step -> outputs.write(() -> scores, step));
         changeTracker.save();
-        return new Finished(judged, verdicts, scores, outputs, written, changeTracker);
+        List<String> unusedAnswers = gradeClass.questions().settle();
+        gradeClass.saveAnswers(store);
+        return new Finished(judged, verdicts, scores, outputs, written, changeTracker, unusedAnswers);
     }
 
     ClassScorer scorer(Verdicts verdicts, List<String> optionRemarks, Store store, GradeListener.Step step)

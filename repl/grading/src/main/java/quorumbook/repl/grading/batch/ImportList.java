@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import quorumbook.labs.kit.Message;
-import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.DueTime;
+import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Scopes;
 import quorumbook.repl.grading.term.Assignment;
-import quorumbook.repl.grading.term.Term;
 
 /** Describes the imports, which are the sets of submissions stored in a grades folder, for the terminal and the report. */
 record ImportList(GradeClass gradeClass) {
@@ -56,27 +55,18 @@ record ImportList(GradeClass gradeClass) {
     }
 
     /** The names of the import's assignments, or else of its exercises. */
-    String subject(Import source) {
+    private String subject(Import source) {
         Scopes scopes = gradeClass.work().scopes();
         List<String> exercises =
                 source.kind() == Import.Kind.WORKSHEET ? scopes.namedExercises(source) : scopes.gradedExercises(source);
+        if (!scopes.questionsAbout(source).isEmpty()) {
+            return Message.of("an assignment that is not known");
+        }
         if (exercises.containsAll(scopes.course())) {
             return Message.of("all exercises");
         }
         return exercises.isEmpty()
                 ? Message.of("no assignment")
-                : Remarks.joinAbbreviated(names(exercises, scopes.term()));
-    }
-
-    static List<String> names(List<String> exercises, Term term) {
-        return exercises.stream()
-                .sorted(Comparator.comparing(id ->
-                        term.findByExercise(id).map(term.assignments()::indexOf).orElse(Integer.MAX_VALUE)))
-                .map(id -> term.findByExercise(id)
-                        .filter(each -> exercises.containsAll(each.exercises()))
-                        .map(Assignment::name)
-                        .orElse(LessonId.of(id).name()))
-                .distinct()
-                .toList();
+                : NameList.of(scopes.term().namesOf(exercises));
     }
 }

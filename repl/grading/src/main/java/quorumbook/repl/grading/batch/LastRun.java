@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.batch;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
      * @param byRubric the points before the late rule and the teacher's mark
      * @param markFile the overrides file that contains the mark
      */
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
     record Cell(
             String points,
             List<String> versions,
@@ -61,7 +63,13 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
             String byRubric,
             String deadline,
             String mark,
-            String markFile) {}
+            String markFile,
+            Optional<Boolean> asked) {
+        /** Whether a question keeps the points open. The question itself then tells the teacher about them. */
+        boolean isAsked() {
+            return asked.orElse(false);
+        }
+    }
 
     static LastRun of(ClassScores scores) {
         GradeClass gradeClass = scores.gradeClass();
@@ -136,7 +144,8 @@ record LastRun(boolean roster, boolean term, Optional<String> rubric, List<Row> 
                                         .toInstant() + " " + each.late().text())
                         .orElse(""),
                 work.quotedMark(),
-                scored.adjustment().source().replaceFirst(":\\d+$", ""));
+                scored.adjustment().source().replaceFirst(":\\d+$", ""),
+                Optional.of(true).filter(any -> !scored.questions().isEmpty()));
     }
 
     /** Reads the last run. Quorumbook 1.10.0 and older stored no points, so the options are then inferred from other files. */

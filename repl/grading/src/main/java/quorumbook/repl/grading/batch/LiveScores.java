@@ -2,9 +2,12 @@ package quorumbook.repl.grading.batch;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.FilesVersion;
@@ -42,7 +45,7 @@ final class LiveScores {
         FilesVersion rulesVersion =
                 FilesVersion.of(options.files(scores.request().term()));
         if (rules.filter(each -> each.version().equals(rulesVersion)).isEmpty()) {
-            rules = Optional.of(readRules(rulesVersion));
+            rules = Optional.of(readRules(rulesVersion, Questions.Given.NONE));
             overridesVersion = Optional.empty();
         }
         Optional<FilesVersion> currentOverridesVersion =
@@ -57,13 +60,38 @@ final class LiveScores {
         return scores;
     }
 
-    private Rules readRules(FilesVersion version) throws IOException {
-        GradeRun rereadRun = run.reread(options.request(run.request().content()));
+    private Rules readRules(FilesVersion version, Questions.Given answers) throws IOException {
+        GradeRun rereadRun = run.reread(options.request(run.request().content()), answers);
         List<String> optionRemarks = options.check(rereadRun);
         new WorkPlan(rereadRun.gradeClass(), store).requireJudged(run.request());
         rereadRun.save(store);
         return new Rules(
                 version, rereadRun.gradeClass(), rereadRun.scorer(verdicts, optionRemarks, store, (done, all) -> {}));
+    }
+
+    /**
+     * Stores an answer, or takes it back.
+     *
+     * @param siteQuestions brings up the questions about a course site's own grades
+     * @throws IllegalArgumentException if it does not answer a question; nothing is then stored
+     */
+    synchronized void answer(String id, String value, Consumer<ClassScores> siteQuestions) throws IOException {
+        current();
+        Rules answered = readRules(rules.orElseThrow().version(), new Questions.Given(Map.of(id, value), Map.of()));
+        GradeClass gradeClass = answered.gradeClass();
+        siteQuestions.accept(answered.scorer().score(gradeClass.overrides()));
+        List<String> problems = gradeClass.questions().settle();
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(problems.get(0));
+        }
+        gradeClass.saveAnswers(store);
+        rules = Optional.of(answered);
+        overridesVersion = Optional.empty();
+    }
+
+    /** Stores which grades have gone into files for a course site. */
+    synchronized void saveExported() throws IOException {
+        scores.gradeClass().siteGrades().save(store);
     }
 
     /** Accepts that the reported marks or options are missing. {@code shownVersion} is the {@link PointChanges#version} shown in the page. */

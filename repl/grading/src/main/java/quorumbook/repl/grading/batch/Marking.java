@@ -29,6 +29,8 @@ final class Marking {
     /** A submitted form. {@code learners} maps each learner to the {@link MarkedWork#version} that the page has shown. */
     record Form(String exercise, Map<String, String> learners, MarkInput mark) {}
 
+    record Answer(String id, String value) {}
+
     record MarkInput(String points, String comment) {}
 
     private record Edit(List<String> learnerIds, String exercise, Optional<Mark> before, Optional<Mark> after) {
@@ -76,19 +78,6 @@ final class Marking {
                     typed.map(each -> work.markFromInput(each.points(), each.comment(), row.name()))));
         });
         return changes;
-    }
-
-    List<Change> rescale(String exercise) throws IOException {
-        return change(scores -> rescalingChanges(exercise, scores));
-    }
-
-    static List<Change> rescalingChanges(String exercise, ClassScores scores) {
-        return scores.grades().entries().stream()
-                .flatMap(row -> Stream.ofNullable(row.work().get(exercise))
-                        .filter(work -> work.rescaled().isPresent()
-                                && scores.gradeClass().overrides().mayRescale(work))
-                        .map(work -> new Change(row.person(), exercise, work.rescaled())))
-                .toList();
     }
 
     List<Change> restore() throws IOException {

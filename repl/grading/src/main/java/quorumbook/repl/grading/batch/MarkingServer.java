@@ -7,6 +7,8 @@ import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.MarkingScreen;
 import quorumbook.repl.grading.report.ReportPages;
@@ -80,6 +83,7 @@ public final class MarkingServer implements AutoCloseable {
                 boolean isComplete =
                         outputs.write(liveScores::lastValid, (done, all) -> {}).isComplete();
                 liveScores.changeTracker().save();
+                liveScores.saveExported();
                 completelyWritten = present.filter(any -> isComplete);
             }
             writeProblem = Optional.empty();
@@ -123,9 +127,16 @@ public final class MarkingServer implements AutoCloseable {
                                 .orElseThrow(NotFoundResponse::new)));
         config.routes.get(guard.path(ReportPages.LEARNERS + "/<file>"), this::feedback);
         config.routes.get(guard.path("download/<format>"), this::download);
-        config.routes.post(guard.path("marks"), request -> confirm(request, marking.save(form(request))));
-        config.routes.post(guard.path("remove"), request -> confirm(request, marking.remove(form(request))));
-        config.routes.post(guard.path("rescale"), request -> confirm(request, marking.rescale(request.body())));
+        config.routes.post(
+                guard.path("marks"), request -> confirm(request, marking.save(body(request, Marking.Form.class))));
+        config.routes.post(
+                guard.path("remove"),
+                request -> respond(
+                        request,
+                        Message.of(
+                                "The mark of {0} is removed.",
+                                learnersOf(marking.remove(body(request, Marking.Form.class))))));
+        config.routes.post(guard.path("answer"), this::answer);
         config.routes.post(guard.path("restore"), request -> confirm(request, marking.restore()));
         config.routes.post(guard.path("undo"), this::undo);
         config.routes.post(guard.path("accept"), request -> liveScores.acceptChanges(request.body()));
@@ -150,9 +161,10 @@ public final class MarkingServer implements AutoCloseable {
         }
         ClassScores scores = scores();
         Map<String, Entry> rows = scores.rows();
+        List<String> current = outputs.downloads(scores, SiteAdvice::currentFiles);
         return new ServedReport(
                 scores.shownResults(),
-                outputs.info(scores),
+                outputs.info(scores, outputs.offeredSites(scores)),
                 result -> Optional.ofNullable(rows.get(result.learner()))
                         .map(row -> row.work().get(result.exercise()))
                         .orElseThrow(),
@@ -163,24 +175,28 @@ public final class MarkingServer implements AutoCloseable {
                         .filter(PointChanges::hasPendingLosses)
                         .map(PointChanges::version),
                 marking.nextUndo(),
-                scores.exercises().assigned().stream()
-                        .filter(id -> !Marking.rescalingChanges(id, scores).isEmpty())
+                Stream.concat(current.stream(), Stream.of("xlsx", "csv").filter(outputs.exports(scores)::canWrite))
                         .toList(),
-                downloads(scores),
+                outputs.downloads(scores, SiteAdvice::filesOfAssignments).stream()
+                        .filter(each -> !current.contains(each))
+                        .toList(),
                 outputs.notes(scores));
     }
 
-    /** The gradebooks that can be written for this class, and the files of the assignments whose points have changed. */
-    private List<String> downloads(ClassScores scores) {
-        return Stream.concat(
-                        Stream.of("canvas", "moodle", "xlsx", "csv").filter(outputs.exports(scores)::canWrite),
-                        outputs.changedFiles(scores).stream())
-                .toList();
+    private void answer(Context request) throws IOException {
+        Marking.Answer answer = body(request, Marking.Answer.class);
+        liveScores.answer(
+                answer.id(), answer.value().strip(), scores -> outputs.questions(scores, outputs.offeredSites(scores)));
+        respond(
+                request,
+                answer.value().equals(Questions.OPEN)
+                        ? Message.of("The answer is taken back.")
+                        : Message.of("The answer is saved."));
     }
 
-    private Marking.Form form(Context request) {
+    private <T> T body(Context request, Class<T> type) {
         try {
-            return JSON.readValue(request.body(), Marking.Form.class);
+            return JSON.readValue(request.body(), type);
         } catch (JacksonException e) {
             throw new BadRequestResponse(translator.text(Message.of("The request is not a mark. Reload this page.")));
         }
@@ -234,11 +250,18 @@ public final class MarkingServer implements AutoCloseable {
             throw new IllegalArgumentException(
                     scores.changes().sentences().stream().collect(Texts.joining(" ")));
         }
-        if (!downloads(scores).contains(format)) {
+        if (!Stream.of(
+                        List.of("xlsx", "csv"),
+                        outputs.offeredSites(scores),
+                        outputs.downloads(scores, SiteAdvice::filesOfAssignments))
+                .anyMatch(names -> names.contains(format))) {
             throw new NotFoundResponse();
         }
         GradeOutputs.Download file = outputs.download(format, liveScores::lastValid);
-        request.header("Content-Disposition", "attachment; filename=" + file.name())
+        liveScores.saveExported();
+        request.header(
+                        "Content-Disposition",
+                        "attachment; filename*=UTF-8''" + URLEncoder.encode(file.name(), StandardCharsets.UTF_8))
                 .contentType("application/octet-stream")
                 .result(file.content());
     }

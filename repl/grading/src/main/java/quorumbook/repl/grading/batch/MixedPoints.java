@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.result.AttemptResult;
 
 /** Finds the exercises in which the same mistake could get different points, because different Quorumbook releases judged the learners. */
@@ -29,7 +30,7 @@ final class MixedPoints {
                     if (!earlier.isEmpty()) {
                         remarks.add(Message.of(
                                 "{0}: the partial points of {1} come from an earlier release than those of the other learners, and its rules may differ. To judge them by the same rules, repeat this command with --rejudge. Their points may rise or fall.",
-                                exercise, Remarks.joinAbbreviated(earlier)));
+                                exercise, NameList.of(earlier)));
                     }
                 });
         return remarks;

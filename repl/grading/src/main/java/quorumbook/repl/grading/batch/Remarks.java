@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Import;
@@ -15,7 +14,6 @@ import quorumbook.repl.grading.imports.Submitted;
 /** Collects what was assumed or left out when the submissions were read. An upload's remarks are shown while any of its work is current. */
 public final class Remarks {
     public static final String FILE = "remarks.txt";
-    private static final int MAX_NAMES = 12;
 
     private Remarks() {}
 
@@ -38,11 +36,5 @@ public final class Remarks {
                 .forEach(each ->
                         each.remarks().forEach(remark -> remarks.add(Texts.of("{0}: {1}", each.key(), remark))));
         return List.copyOf(remarks);
-    }
-
-    public static String joinAbbreviated(List<String> names) {
-        return names.size() <= MAX_NAMES
-                ? names.stream().collect(Texts.joining(", "))
-                : Message.of("{0} and {1} more", names.subList(0, MAX_NAMES), names.size() - MAX_NAMES);
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.batch.LastRun.Cell;
 import quorumbook.repl.grading.batch.LastRun.Row;
+import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.term.Mark;
 import quorumbook.repl.grading.term.OverridesEditor.Change;
@@ -65,7 +66,7 @@ final class RunComparison {
             }
         }
         List<String> sentences = new ArrayList<>();
-        differences.forEach((reason, results) -> sentences.add(Message.of(reason, Remarks.joinAbbreviated(results))));
+        differences.forEach((reason, results) -> sentences.add(Message.of(reason, NameList.of(results))));
         if (!sentences.isEmpty()) {
             sentences.add(
                     0,
@@ -78,7 +79,8 @@ final class RunComparison {
 
     /** Reports a missing option as a loss even if no points differ, because the option also decides the points of new work. */
     private void compareOptions() {
-        if (before.roster() && !now.roster()) {
+        // Worksheets serve as a roster too, and are gone only if the teacher has withdrawn them.
+        if (before.roster() && !now.roster() && !gradeClass.work().imports().haveHadWorksheets()) {
             losses.add(Message.of(
                     "An earlier run had --roster, and this one does not. Give it once, and the folder remembers it."));
         }
@@ -119,7 +121,9 @@ final class RunComparison {
                 addLostMark(name, exercise, oldCell);
             }
             if (oldCell.versions().containsAll(newCell.versions())
-                    && !oldCell.points().equals(newCell.points())) {
+                    && !oldCell.points().equals(newCell.points())
+                    && !oldCell.isAsked()
+                    && !newCell.isAsked()) {
                 differences
                         .computeIfAbsent(reason(oldCell, newCell), any -> new ArrayList<>())
                         .add(Message.of(

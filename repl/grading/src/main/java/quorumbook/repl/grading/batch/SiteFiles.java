@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.batch;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +13,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entry;
+import quorumbook.repl.grading.gradebook.GradebookFile;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.MoodleWorksheet;
+import quorumbook.repl.grading.gradebook.SiteGrades;
 import quorumbook.repl.grading.imports.MoodleAssignment;
 import quorumbook.repl.grading.report.FileName;
 import quorumbook.repl.grading.roster.Person;
@@ -24,14 +25,14 @@ import quorumbook.repl.grading.rubric.Total;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Writes a course site's files: one file for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for the assignments that
+ * Makes a course site's files: one file for each assignment, and {@code gradebook.csv} or {@code worksheet.csv} for the assignments that
  * this run exports. Every run rewrites all files, so their content does not depend on which command came last.
  */
 record SiteFiles(ClassScores scores) {
     static final String WORKSHEET_ENDING = "-worksheet.csv";
 
-    /** One written file, with the exercises whose points it contains. */
-    record SiteFile(Kind kind, List<String> exercises, GradebookFormat.WrittenFile written) {
+    /** One file, with the exercises whose points it contains, and its folder in the grades folder. */
+    record SiteFile(Kind kind, List<String> exercises, Path folder, GradebookFile file) {
         /** In order of preference: the first kind is the best to import. */
         enum Kind {
             WORKSHEET,
@@ -40,27 +41,31 @@ record SiteFiles(ClassScores scores) {
         }
 
         Path path() {
-            return written.file();
+            return folder.resolve(file.name());
         }
     }
 
-    List<SiteFile> writeGradebooks(GradebookFormat format, Path folder, Optional<Roster> roster) throws IOException {
+    List<SiteFile> gradebooks(GradebookFormat format, Optional<Roster> roster) {
+        Path folder = scores.request().out().resolve(format.name());
+        SiteGrades onSite = scores.gradeClass().siteGrades();
         ClassGrades grades = new ClassGrades(entriesWithoutPrematureZeros(), roster);
         GradebookFormat.Exercises run = scores.exercisesForSites();
         List<SiteFile> files = new ArrayList<>();
-        files.add(new SiteFile(SiteFile.Kind.WHOLE_RUN, run.current(), format.write(folder, grades, run)));
+        files.add(new SiteFile(
+                SiteFile.Kind.WHOLE_RUN, run.current(), folder, format.file("gradebook", grades, run, onSite)));
         for (Total each : run.assignments()) {
             var assignmentExercises =
                     new GradebookFormat.Exercises(run.assigned(), each.exercises(), run.assignments());
             files.add(new SiteFile(
                     SiteFile.Kind.ASSIGNMENT,
                     each.exercises(),
-                    format.write(folder, fileName(each.exercises()), grades, assignmentExercises)));
+                    folder,
+                    format.file(fileName(each.exercises()), grades, assignmentExercises, onSite)));
         }
         return files;
     }
 
-    List<SiteFile> writeWorksheets(Path folder) throws IOException {
+    List<SiteFile> worksheets() {
         ClassGrades grades = new ClassGrades(
                 entriesWithoutPrematureZeros(), scores.gradeClass().roster());
         Map<String, Entry> rows = grades.entries().stream().collect(Collectors.toMap(Entry::key, entry -> entry));
@@ -77,12 +82,15 @@ record SiteFiles(ClassScores scores) {
                     moodleAssignment.worksheet().orElseThrow(),
                     lines,
                     studentsMissingFromWorksheets(moodleAssignment, grades),
-                    exercises,
+                    new Total(String.join("-", scores.request().term().namesOf(exercises)), exercises),
                     grades.max(exercises));
             files.add(new SiteFile(
                     SiteFile.Kind.WORKSHEET,
                     exercises,
-                    worksheet.write(folder.resolve(fileName(moodleAssignment) + WORKSHEET_ENDING))));
+                    scores.request().out().resolve(Exports.MOODLE),
+                    worksheet.file(
+                            fileName(moodleAssignment) + WORKSHEET_ENDING,
+                            scores.gradeClass().siteGrades())));
         }
         return files;
     }
@@ -136,8 +144,7 @@ record SiteFiles(ClassScores scores) {
 
     /** Returns the name of an assignment's files, without their extension. */
     private String fileName(List<String> exercises) {
-        String name =
-                String.join("-", ImportList.names(exercises, scores.request().term()));
+        String name = String.join("-", scores.request().term().namesOf(exercises));
         return Objects.requireNonNull(
                 FileName.readable(List.of(name), each -> each).get(name));
     }
@@ -152,7 +159,16 @@ record SiteFiles(ClassScores scores) {
                     each.kind() == SiteFile.Kind.WHOLE_RUN && !uncoveredExercises.containsAll(each.exercises());
             boolean isNeeded = !Collections.disjoint(
                     each.exercises(), each.kind() == SiteFile.Kind.WORKSHEET ? exercises : uncoveredExercises);
-            if (isNeeded && !hasOtherExercises) {
+            // A file with several columns lacks the students who have points in only some, whereas the assignments' own
+            // files have them.
+            boolean hasBetterParts = each.kind() == SiteFile.Kind.WHOLE_RUN
+                    && (!each.file().leftOut().isEmpty()
+                            || each.file().exported().isEmpty())
+                    && each.exercises().stream()
+                            .allMatch(id -> files.stream()
+                                    .anyMatch(part -> part.kind() == SiteFile.Kind.ASSIGNMENT
+                                            && part.exercises().contains(id)));
+            if (isNeeded && !hasOtherExercises && !hasBetterParts) {
                 uncoveredExercises.removeAll(each.exercises());
                 chosen.add(each);
             }

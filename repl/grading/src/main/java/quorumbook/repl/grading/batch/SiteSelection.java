@@ -43,6 +43,6 @@ record SiteSelection(GradeRequest request, List<String> downloadedExercises, Dea
         Optional<Instant> due = request.term().findByExercise(exercises).stream()
                 .map(each -> deadlines.due(entry.key(), each).toInstant())
                 .max(Comparator.naturalOrder());
-        return due.stream().allMatch(request.now()::isAfter) && row.isMissingAfter(due.orElse(Instant.MAX));
+        return due.stream().allMatch(request.now()::isAfter) && row.isMissingAfter(due.orElse(Instant.MIN));
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.batch.GradeInput.Addition;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.Import.Kind;
 import quorumbook.repl.grading.imports.Imports;
@@ -32,7 +33,7 @@ import quorumbook.repl.grading.term.Term;
 final class SubmissionReader {
     private final GradeRequest request;
     private final LiveClass.Finder classFinder;
-    private final Scopes scopes;
+    private final Imports imports;
     private final Term term;
 
     private final Set<String> learnerKeys;
@@ -48,7 +49,7 @@ final class SubmissionReader {
         this.classFinder = classFinder;
         this.request = request;
         term = request.term();
-        scopes = new Scopes(imports, term, request.content().exerciseIds());
+        this.imports = imports;
         learnerKeys = new TreeSet<>(Store.learners(request.out()));
         learners = Learners.in(request.out());
     }
@@ -62,24 +63,26 @@ final class SubmissionReader {
                     + ", where submissions are. Name another folder with --out.");
         }
         if (request.submissions().isEmpty()
-                && scopes.imports().active().isEmpty()
+                && imports.active().isEmpty()
                 && learnerKeys.isEmpty()
                 && request.withdrawnImports().isEmpty()) {
             throw new IllegalArgumentException(Message.of(
                     "Nothing was graded into {0} yet. Give a course site's download or a folder of submissions, or name the grades folder with --out.",
                     request.out()));
         }
-        request.withdrawnImports().forEach(scopes.imports()::withdraw);
-        scopes.imports()
-                .active()
-                .forEach(each -> scopes.imports().uploads(each).forEach(upload -> learnerKeys.add(upload.key())));
+        request.withdrawnImports().forEach(imports::withdraw);
+        imports.active().forEach(each -> imports.uploads(each).forEach(upload -> learnerKeys.add(upload.key())));
         GivenWorksheets worksheets = GivenWorksheets.read(request);
-        Map<Boolean, List<Path>> isDownload = request.submissions().stream()
+        Map<Path, String> titles = new LinkedHashMap<>();
+        if (!request.isOneSubmissionPerPath()) {
+            request.submissions()
+                    .forEach(path -> Intakes.downloadTitle(path).ifPresent(title -> titles.put(path, title)));
+        }
+        List<SiteDownload> downloads = readDownloads(titles, worksheets.byPath());
+        List<Path> folders = request.submissions().stream()
                 .distinct()
-                .collect(Collectors.partitioningBy(
-                        each -> !request.isOneSubmissionPerPath() && Intakes.isDownload(each)));
-        List<SiteDownload> downloads = readDownloads(isDownload.getOrDefault(true, List.of()), worksheets.byPath());
-        List<Path> folders = isDownload.getOrDefault(false, List.of());
+                .filter(each -> !titles.containsKey(each))
+                .toList();
         if (!folders.isEmpty()) {
             readFolders(folders, request.namedExercises());
         }
@@ -87,7 +90,7 @@ final class SubmissionReader {
             readClassroomsAgain();
         }
         for (Map.Entry<Path, List<String>> each : worksheets
-                .exercisesOfWorksheetsWithoutDownload(downloads, scopes)
+                .exercisesOfWorksheetsWithoutDownload(downloads, scopes())
                 .entrySet()) {
             ReadSubmissions reading =
                     new ReadSubmissions(Kind.WORKSHEET, List.of(each.getKey()), List.of(), Map.of(), List.of());
@@ -96,14 +99,21 @@ final class SubmissionReader {
         return new GradeInput(additions, new Intakes(intakes, remarks, Map.of()), learners, classes, warnings);
     }
 
+    /** By the stored answers alone. {@link GradeClass} applies the new ones. */
+    private Scopes scopes() {
+        return new Scopes(
+                imports, term, request.content().exerciseIds(), AnswersFile.read(request.out(), Questions.Given.NONE));
+    }
+
     List<Import> addedImports() {
         return addedImports;
     }
 
-    private List<SiteDownload> readDownloads(List<Path> paths, Map<Path, Roster> worksheets) throws IOException {
+    private List<SiteDownload> readDownloads(Map<Path, String> titles, Map<Path, Roster> worksheets)
+            throws IOException {
         // Without --term, the work for earlier assignments, which each upload also contains, would count as new
         // hand-ins.
-        if (!paths.isEmpty()
+        if (!titles.isEmpty()
                 && term.equals(Term.NONE)
                 && !request.acceptsChanges()
                 && LastRun.read(request, List.of()).term()) {
@@ -111,14 +121,16 @@ final class SubmissionReader {
                     "An earlier run had --term, and without it a download belongs to no assignment. Nothing is written. Add --term FILE --assignment NAME, or --accept-changes to go on without due times.");
         }
         Map<SiteDownload, KnownLearners> downloads = new LinkedHashMap<>();
-        for (Path path : paths) {
+        for (Path path : titles.keySet()) {
             KnownLearners knownLearners = new KnownLearners(learnerKeys, learners);
             List<Intake> workForAllExercises =
                     open(List.of(path), List.of(), knownLearners).learners();
-            downloads.put(SiteDownload.of(path, workForAllExercises, worksheets), knownLearners);
+            downloads.put(
+                    SiteDownload.of(path, titles.getOrDefault(path, ""), workForAllExercises, worksheets),
+                    knownLearners);
             remember(workForAllExercises);
         }
-        AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes);
+        AssignmentChoice choice = new AssignmentChoice(request, List.copyOf(downloads.keySet()), scopes());
         for (Map.Entry<SiteDownload, KnownLearners> each : downloads.entrySet()) {
             SiteDownload download = each.getKey();
             // One download may be given twice, under the names of two assignments.
@@ -126,13 +138,27 @@ final class SubmissionReader {
                     .filter(other -> other.uploads().equals(download.uploads()))
                     .flatMap(other -> choice.exercises(other).stream())
                     .toList();
-            warnings.addAll(choice.warnings(download, exercises));
-            Intakes named = open(List.of(download.path()), exercises, each.getValue());
+            List<String> before = imports.ofSameDownload(download.uploads())
+                    .map(choice.scopes()::namedExercises)
+                    .orElse(List.of());
+            Intakes named = open(
+                    List.of(download.path()),
+                    exercises.isEmpty() && !term.equals(Term.NONE) ? before : exercises,
+                    each.getValue());
             add(
                     ReadSubmissions.of(Kind.DOWNLOAD, List.of(download.path()), named, download.uploads()),
                     named.learners(),
                     exercises,
                     download.worksheets().keySet());
+            List<String> now = addedImports.get(addedImports.size() - 1).scope().exercisesIn(term);
+            List<String> dropped = before.stream()
+                    .filter(id -> !exercises.isEmpty() && !now.contains(id))
+                    .toList();
+            if (!dropped.isEmpty()) {
+                warnings.add(Message.of(
+                        "The uploads in {0} no longer count for {1}. If they are meant for that too, name both in one command.",
+                        download.path(), term.namesOf(dropped)));
+            }
         }
         return choice.downloads();
     }
@@ -140,9 +166,8 @@ final class SubmissionReader {
     /** A classroom keeps receiving work, so a run without submissions reads it again, and adds the assignments that have become due. */
     private void readClassroomsAgain() throws IOException {
         Map<List<String>, List<String>> classrooms = new LinkedHashMap<>();
-        scopes.imports().active().stream()
-                .filter(each -> each.kind() == Kind.CLASSROOM)
-                .forEach(each -> classrooms.put(each.paths(), scopes.namedExercises(each)));
+        imports.active(Kind.CLASSROOM)
+                .forEach(each -> classrooms.put(each.paths(), each.scope().exercisesIn(term)));
         List<String> due = request.namedExercises().stream()
                 .filter(id -> term.findByExercise(id).stream().allMatch(each -> request.isDue(each, each.due())))
                 .toList();
@@ -181,7 +206,9 @@ final class SubmissionReader {
         List<Intake> workForAllExercises = exercises.isEmpty()
                 ? selectedWork
                 : open(paths, List.of(), knownLearners).learners();
-        List<String> folderRemarks = new ArrayList<>(found.remarks());
+        // A class with one learner is not to be taken for one submission.
+        List<String> folderRemarks = new ArrayList<>(roots.size() == paths.size() ? List.of() : found.remarks());
+        warnings.addAll(folderRemarks);
         remember(selectedWork);
         for (Path root : roots) {
             LiveClass records = classFinder.read(root, folder -> key(folder, found, knownLearners), folderRemarks::add);
@@ -190,7 +217,7 @@ final class SubmissionReader {
             learners = learners.mergedWith(records.learners());
             classes.add(records);
         }
-        warnings.addAll(found.remarks());
+
         Kind kind = roots.isEmpty() ? Kind.FOLDER : Kind.CLASSROOM;
         add(
                 ReadSubmissions.of(
@@ -203,9 +230,10 @@ final class SubmissionReader {
     /** A classroom's hand-ins have their own times and no assignment, so they count for every exercise ever named for its folder. */
     private List<String> withEarlierExercises(List<Path> paths, List<String> named) {
         return Stream.concat(
-                        scopes.imports().active().stream()
-                                .filter(each -> each.paths().equals(Import.absolute(paths)))
-                                .flatMap(each -> scopes.namedExercises(each).stream()),
+                        imports.active().stream()
+                                .filter(each -> each.paths().equals(Import.absolute(paths))
+                                        || (each.kind() == Kind.CLASSROOM && each.isGone()))
+                                .flatMap(each -> each.scope().exercisesIn(term).stream()),
                         named.stream())
                 .distinct()
                 .toList();
@@ -240,7 +268,7 @@ final class SubmissionReader {
             throws IOException {
         Addition addition = new Addition(reading, Scope.of(exercises, term), List.copyOf(worksheets));
         additions.add(addition);
-        addedImports.add(addition.addTo(scopes.imports(), term));
+        addedImports.add(addition.addTo(imports, request));
         intakes.addAll(found);
         remarks.addAll(reading.remarks());
     }

@@ -20,8 +20,8 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.AnswerNote;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.gradebook.ClassGrades;
-import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -36,7 +36,7 @@ import quorumbook.repl.grading.run.BareProgram;
  * copy.
  */
 final class SubmissionReview {
-    private final HandIns handIns;
+    private final GradeClass gradeClass;
     private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
 
     // These three maps are keyed by the id of the attempt.
@@ -44,8 +44,9 @@ final class SubmissionReview {
     private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
-    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, HandIns handIns) throws IOException {
-        this.handIns = handIns;
+    SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, GradeClass gradeClass)
+            throws IOException {
+        this.gradeClass = gradeClass;
         for (LessonId exercise : attempts.content().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
@@ -99,7 +100,7 @@ final class SubmissionReview {
     }
 
     private boolean areSeveralAuthors(Stream<AttemptResult> results) {
-        return results.map(handIns::author).distinct().count() > 1;
+        return results.map(gradeClass.handIns()::author).distinct().count() > 1;
     }
 
     private List<String> remarks(LessonId exercise) {
@@ -178,7 +179,8 @@ final class SubmissionReview {
         return Stream.concat(
                         unmarkedReviews.values().stream()
                                 .flatMap(List::stream)
-                                .filter(each -> exercises.contains(each.exercise()))
+                                .filter(each ->
+                                        exercises.contains(each.exercise()) && each.mark() != SubmissionMark.LOST_PASS)
                                 .map(VerdictReview::remark),
                         exercises.stream().flatMap(id -> remarksByExercise.getOrDefault(id, List.of()).stream()))
                 .toList();
@@ -188,7 +190,7 @@ final class SubmissionReview {
         return marks;
     }
 
-    /** Adds the notes that tell the learner about the review's findings. */
+    /** Adds the review's notes for the learner, and its question for the teacher. */
     Scored withNotes(Scored scored) {
         Adjustment adjustment = scored.adjustment();
         if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {
@@ -200,6 +202,26 @@ final class SubmissionReview {
         for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {
             adjustment = adjustment.with(note);
         }
-        return scored.with(adjustment);
+        return scored.with(adjustment).openFor(questionsAboutLostPass(scored));
+    }
+
+    /** The learner can edit the line that says so, so it gives no points. But it may show that our verdict is wrong. */
+    private List<Question> questionsAboutLostPass(Scored scored) {
+        AttemptResult result = scored.result();
+        return verdictReviews.getOrDefault(result.attempt(), List.of()).stream()
+                .filter(review -> review.mark() == SubmissionMark.LOST_PASS
+                        && (!scored.isMarked() || scored.is(Adjustment.Flag.CHANGED)))
+                .flatMap(review -> gradeClass
+                        .questions()
+                        .ask(Question.about(
+                                        "verdict",
+                                        LessonId.of(result.exercise()).name())
+                                .of(result.learner())
+                                .basis(result.learner(), result.submitted())
+                                .choice("stands", Message.of("The grader's verdict stands."))
+                                .text(review.remark()))
+                        .questions()
+                        .stream())
+                .toList();
     }
 }

@@ -24,7 +24,7 @@ record VerdictReview(String exercise, SubmissionMark mark, String remark, Senten
         return Disagreement.of(text, result).map(kind -> {
             String template = switch (kind) {
                 case LOST_PASS ->
-                    "{0}: the work of {1} says that it passed /check at the prompt, and it fails here. Look at their page before you release the grades. If the work is right, set its points in overrides.csv.";
+                    "{0}: the work of {1} says that it passed /check at the prompt, and it fails here. Does the verdict stand? If the work is right, give it a mark.";
                 case WORSE ->
                     "{0}: the work of {1} says that some checks passed at the prompt, and they fail here. Look at their page before you release the grades.";
                 case BETTER ->

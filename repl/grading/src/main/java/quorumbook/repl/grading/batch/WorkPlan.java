@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.batch;
 
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,7 +28,7 @@ record WorkPlan(GradeClass gradeClass, Store store) {
      * @param seed the seed of the whole run. Each attempt's seed is derived from it, unless the submission answers questions about the
      *     values of another seed.
      */
-    List<GradingTask> tasks(long seed, boolean rejudges) throws IOException {
+    List<GradingTask> tasks(long seed, boolean rejudges) {
         GradeRequest request = gradeClass.request();
 
         Set<String> wanted = new HashSet<>(request.wantedExercises());

@@ -1,23 +1,29 @@
 package quorumbook.repl.grading.gradebook;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.AttemptResult.Blame;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
-import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Adjustment;
+import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.MarkedWork;
 import quorumbook.repl.grading.term.Overrides;
@@ -56,9 +62,12 @@ public final class Entries {
             if (!personResults.isEmpty() || isExpected(person, exercise) || overrides.has(person, exercise)) {
                 Scored best = scoreHandedInWork(person, exercise)
                         .orElseGet(() -> scoreMissingWork(person, personResults, template));
+                Scored own = new Scored(best.result().withLearner(person.key()), best.points(), best.adjustment());
                 MarkedWork work = overrides.work(
-                        new Scored(best.result().withLearner(person.key()), best.points(), best.adjustment()),
-                        personResults);
+                        own.openFor(scoring.doubts().apply(person, own))
+                                .openFor(questionsAboutUnmatchedWork(person, own)),
+                        personResults,
+                        scoring.questions());
                 Scored scored = overrides.apply(work);
                 works.put(exercise, work);
                 results.put(exercise, scored);
@@ -78,18 +87,16 @@ public final class Entries {
                 .orElseGet(() -> scoring.term().findByExercise(exercise).isPresent());
     }
 
+    /** The result is never stored, so it disappears once there is work. */
     private Scored scoreMissingWork(Person person, List<AttemptResult> personResults, AttemptResult template) {
+        if (!personResults.isEmpty()) {
+            return scoring.rubric().scored(personResults.get(0));
+        }
+        UUID attempt =
+                UUID.nameUUIDFromBytes((person.key() + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
         return scoring.rubric()
-                .scored(person.student()
-                        .flatMap(student -> undecidedIfUnmatchedWorkExists(
-                                person.key(),
-                                student,
-                                template,
-                                people.matching().orElseThrow()))
-                        .orElseGet(() -> personResults.isEmpty()
-                                ? resultWithoutRun(
-                                        person.key(), template, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER)
-                                : personResults.get(0)));
+                .scored(template.withoutRun(
+                        person.key(), attempt.toString(), 0, AttemptResult.NOTHING_HANDED_IN, Blame.LEARNER));
     }
 
     private List<AttemptResult> results(Stream<String> keys, String exercise) {
@@ -105,42 +112,73 @@ public final class Entries {
                 .map(scoring.bestVersion())
                 .filter(each -> !each.result().nothingHandedIn())
                 .toList();
-        List<AttemptResult> handedIn = bySource.stream().map(Scored::result).toList();
-        if (handedIn.stream().map(AttemptResult::submitted).distinct().count() <= 1) {
-            return bySource.stream().min(Comparator.comparing(each -> each.is(Adjustment.Flag.LATE)));
-        }
-        String why = "different answers were handed in as " + learners(handedIn, " and ")
-                + "; give a mark, or withdraw the import that does not count";
-        return Optional.of(scoring.rubric().scored(resultWithoutRun(person.key(), handedIn.get(0), why, Blame.NOBODY)));
-    }
-
-    /** A result with undecided points instead of a 0, if a submission that is not matched to the roster may be this student's. */
-    private Optional<AttemptResult> undecidedIfUnmatchedWorkExists(
-            String key, Student student, AttemptResult template, Matching matching) {
-        Stream<String> candidateKeys = matching.unmatched().entrySet().stream()
-                .filter(each -> each.getValue().isEmpty() || each.getValue().contains(student))
-                .flatMap(each -> people.owner(each.getKey()).stream())
-                .flatMap(person -> person.keys().stream());
-        List<AttemptResult> unmatched = results(candidateKeys, template.exercise()).stream()
-                .filter(result -> !result.nothingHandedIn())
+        // Each week's clone of a repository is a source of its own, and has the earlier weeks' work without being
+        // graded for it.
+        List<Scored> graded = bySource.stream()
+                .filter(each -> !each.result().trouble().equals(Optional.of(AttemptResult.NOT_GRADED_YET)))
                 .toList();
-        if (unmatched.isEmpty()) {
-            return Optional.empty();
+        return graded.size() > 1
+                ? Optional.of(choose(person, graded))
+                : Stream.concat(graded.stream(), bySource.stream()).findFirst();
+    }
+
+    /** Chooses among a person's work from several sources, such as two sites. */
+    private Scored choose(Person person, List<Scored> bySource) {
+        Scored first = bySource.get(0);
+        List<Question> open =
+                bySource.stream().flatMap(each -> each.questions().stream()).toList();
+        if (bySource.stream()
+                .allMatch(
+                        each -> each.result().submitted().equals(first.result().submitted()))) {
+            return bySource.stream()
+                    .filter(each -> each.questions().isEmpty() && !each.is(Adjustment.Flag.LATE))
+                    .findFirst()
+                    .orElseGet(() -> Collections.max(
+                                    bySource,
+                                    Comparator.comparing(each -> each.points().earned()))
+                            .openFor(open));
         }
-        String candidatesText =
-                unmatched.size() > 3 ? "one of " + unmatched.size() + " submissions" : learners(unmatched, " or ");
-        String why = "no answer was found, but " + candidatesText + " is not matched to the roster and may be theirs";
-        return Optional.of(resultWithoutRun(key, template, why, Blame.NOBODY));
+        if (!open.isEmpty() || bySource.stream().map(Score::of).distinct().count() == 1) {
+            return first.withheldFor(open);
+        }
+
+        String exercise = first.result().exercise();
+        Question.Builder question = Question.about(
+                        "source", LessonId.of(exercise).name())
+                .of(person.key())
+                .basis(
+                        person.keys(),
+                        bySource.stream().map(each -> each.result().submitted()).toList());
+        bySource.forEach(each -> question.choice(
+                each.result().learner(),
+                Message.of("It earns {0}.", Score.of(each).fractionText())));
+        Fact<Scored> chosen = scoring.questions()
+                .ask(
+                        question.text(Message.of(
+                                "{0} has handed in different answers to {1} in several ways. Which one counts?",
+                                person.name(), exercise)),
+                        answer -> bySource.stream()
+                                .filter(each -> each.result().learner().equals(answer))
+                                .findFirst());
+        return chosen.value().orElse(first.withheldFor(chosen.questions()));
     }
 
-    /** Creates a result without a run, such as for missing work. It is never stored, so it disappears once its reason is gone. */
-    private static AttemptResult resultWithoutRun(String learner, AttemptResult template, String why, Blame blame) {
-        UUID attempt = UUID.nameUUIDFromBytes((learner + "\n" + template.exercise()).getBytes(StandardCharsets.UTF_8));
-        return template.withoutRun(learner, attempt.toString(), 0, why, blame);
-    }
-
-    private static String learners(List<AttemptResult> results, String separator) {
-        return String.join(
-                separator, results.stream().map(AttemptResult::learner).toList());
+    /** Finds a submission that is not matched to the roster, has this exercise, and may be this student's. */
+    private List<Question> questionsAboutUnmatchedWork(Person person, Scored own) {
+        return person.student().stream()
+                .flatMap(student -> people.matching().orElseThrow().unmatched().entrySet().stream()
+                        .filter(each -> each.getValue().isEmpty()
+                                ? own.result().nothingHandedIn()
+                                : each.getValue().contains(student)))
+                .map(Map.Entry::getKey)
+                .filter(key ->
+                        results(
+                                        people.owner(key).stream().flatMap(owner -> owner.keys().stream()),
+                                        own.result().exercise())
+                                .stream()
+                                .anyMatch(result -> !result.nothingHandedIn()))
+                .limit(1)
+                .map(key -> Objects.requireNonNull(people.openOwners().get(key)))
+                .toList();
     }
 }

@@ -66,16 +66,10 @@ public record Entry(
 
     /**
      * The points to import into Canvas or Moodle. Like {@link #points}, but also empty without a submission, because the download of
-     * submissions may be partial and the import cannot be undone. Also empty if a teacher's mark exceeds a maximum that was lowered later.
+     * submissions may be partial and the import cannot be undone.
      */
-    Optional<BigDecimal> pointsForCourseSite(List<String> exercises) {
-        return absentExercises.containsAll(exercises) || exceedsMaximum(exercises)
-                ? Optional.empty()
-                : points(exercises);
-    }
-
-    boolean exceedsMaximum(List<String> exercises) {
-        return resultsFor(exercises).anyMatch(each -> each.points().exceedMaximum());
+    public Optional<BigDecimal> pointsForCourseSite(List<String> exercises) {
+        return absentExercises.containsAll(exercises) ? Optional.empty() : points(exercises);
     }
 
     public Stream<Scored> resultsFor(List<String> exercises) {

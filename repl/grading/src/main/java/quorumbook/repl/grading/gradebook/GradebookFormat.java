@@ -1,7 +1,5 @@
 package quorumbook.repl.grading.gradebook;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,11 +10,6 @@ import quorumbook.repl.grading.rubric.Total;
 
 /** A format for the whole class's gradebook in one file, which needs the students' names and ids besides the results. */
 public interface GradebookFormat {
-    /**
-     * @param notes general advice, which applies to every file of this format
-     * @param warnings what the teacher has to decide before importing this file
-     */
-    record WrittenFile(Path file, List<String> notes, List<String> warnings) {}
 
     /**
      * The exercises that a file can cover, in the course's order.
@@ -66,10 +59,6 @@ public interface GradebookFormat {
         return true;
     }
 
-    default WrittenFile write(Path folder, ClassGrades grades, Exercises exercises) throws IOException {
-        return write(folder, "gradebook", grades, exercises);
-    }
-
     /** @param name the file's name without its extension */
-    WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException;
+    GradebookFile file(String name, ClassGrades grades, Exercises exercises, SiteGrades onSite);
 }

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.gradebook;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Column;
@@ -57,13 +57,15 @@ final class MoodleCsv implements GradebookFormat {
     }
 
     @Override
-    public WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
+    public GradebookFile file(String name, ClassGrades grades, Exercises exercises, SiteGrades onSite) {
         Id id = id(grades.roster().orElseThrow()).orElseThrow();
         List<Total> columns = exercises.siteColumns();
         List<List<String>> rows = new ArrayList<>();
         rows.add(SiteCsv.row(List.of(id.heading(), "Full name"), columns, Total::name));
         List<String> namesWithoutId = new ArrayList<>();
-        List<String> namesWithEmptyCell = new ArrayList<>();
+        // An empty cell would erase a grade.
+        List<String> leftOut = new ArrayList<>();
+        Set<String> exported = new HashSet<>();
         for (Entry entry : grades.entries()) {
             String studentId =
                     entry.student().map(student -> student.cell(id.column())).orElse("");
@@ -72,23 +74,29 @@ final class MoodleCsv implements GradebookFormat {
                     .count();
             if (columnsWithPoints > 0 && studentId.isEmpty()) {
                 namesWithoutId.add(entry.name());
+            } else if (columnsWithPoints > 0 && columnsWithPoints < columns.size()) {
+                leftOut.add(entry.name());
             } else if (columnsWithPoints > 0) {
+                exported.add(entry.key());
                 rows.add(SiteCsv.row(
                         List.of(studentId, SiteCsv.name(entry)),
                         columns,
                         each -> SiteCsv.number(entry.pointsForCourseSite(each.exercises()))));
-                if (columnsWithPoints < columns.size()) {
-                    namesWithEmptyCell.add(entry.name());
-                }
             }
         }
         List<String> notes = new ArrayList<>(List.of(noteOnMaximums(grades, columns)));
         SiteCsv.noteOnLatePenalties(grades.entries(), exercises.current()).ifPresent(notes::add);
-        SiteCsv.noteOnMissingUploads(grades.entries(), exercises.current()).ifPresent(notes::add);
-        return new WrittenFile(
-                SiteCsv.write(folder.resolve(name + ".csv"), rows),
+        SiteCsv.noteOnMissingUploads(
+                        grades.entries().stream().filter(entry -> SiteCsv.hasNoUpload(entry, exercises.current())))
+                .ifPresent(notes::add);
+        return new GradebookFile(
+                name + ".csv",
+                SiteCsv.bytes(rows),
                 notes,
-                SiteCsv.warnings(namesWithoutId, namesWithEmptyCell));
+                SiteCsv.warningOnMissingIds(namesWithoutId),
+                List.of(),
+                exported,
+                leftOut);
     }
 
     /** A note with each column's maximum, because Moodle's file format has no place for maximums. */

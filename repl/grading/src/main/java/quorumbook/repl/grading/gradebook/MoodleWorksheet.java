@@ -1,21 +1,23 @@
 package quorumbook.repl.grading.gradebook;
 
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.grading.gradebook.GradebookFormat.WrittenFile;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.Column;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.rubric.Total;
 
 /**
  * Fills in the grading worksheet of one Moodle assignment ({@code mod/assign/feedback/offline}). Moodle finds the columns by their headings
@@ -27,11 +29,7 @@ import quorumbook.repl.grading.rubric.Score;
  * @param ourMaximum the sum of the exercises' maximum points in Quorumbook
  */
 public record MoodleWorksheet(
-        Roster original,
-        List<Line> lines,
-        List<Entry> unlistedStudents,
-        List<String> exercises,
-        BigDecimal ourMaximum) {
+        Roster original, List<Line> lines, List<Entry> unlistedStudents, Total total, BigDecimal ourMaximum) {
     /** @param isOverdue whether Moodle has no submission from this student, and the student's deadline has passed */
     public record Line(MoodleRow row, Entry entry, boolean isOverdue) {}
 
@@ -53,16 +51,28 @@ public record MoodleWorksheet(
                 .findFirst();
     }
 
-    public WrittenFile write(Path file) throws IOException {
+    public GradebookFile file(String name, SiteGrades onSite) {
+        List<Question> questions = new ArrayList<>();
+        Set<String> exported = new HashSet<>();
         List<List<String>> rows = new ArrayList<>();
         rows.add(Stream.of(Column.ID, Column.NAME, Column.GRADE, Column.GRADE_MODIFIED)
                 .map(column -> original.headings().getOrDefault(column, "Full name"))
                 .toList());
         for (Line line : lines) {
+            // Moodle leaves the grade of a student alone if the cell is empty.
+            Optional<BigDecimal> grade = grade(line).filter(ours -> {
+                Fact<Boolean> mayExport = line.row().isLocked()
+                        ? Fact.of(true)
+                        : onSite.mayExport(
+                                total, line.entry(), line.row().cells().cell(Column.GRADE), ours);
+                questions.addAll(mayExport.questions());
+                return mayExport.is(true);
+            });
+            grade.ifPresent(any -> exported.add(line.entry().key()));
             rows.add(List.of(
                     line.row().cells().cell(Column.ID),
                     SiteCsv.name(line.entry()),
-                    SiteCsv.number(grade(line)),
+                    SiteCsv.number(grade),
                     gradeModifiedTime(line.row())));
         }
         List<String> notes = new ArrayList<>();
@@ -72,9 +82,9 @@ public record MoodleWorksheet(
                     "The points are scaled from {0} to Moodle's maximum of {1}.",
                     Score.plain(ourMaximum), Score.plain(moodleMaximum)));
         }
-        SiteCsv.noteOnLatePenalties(lines.stream().map(Line::entry).toList(), exercises)
+        SiteCsv.noteOnLatePenalties(lines.stream().map(Line::entry).toList(), total.exercises())
                 .ifPresent(notes::add);
-        return new WrittenFile(SiteCsv.write(file, rows), notes, warnings());
+        return new GradebookFile(name, SiteCsv.bytes(rows), notes, warnings(), questions, exported, List.of());
     }
 
     /** The grade to write. Moodle omits an empty grade from the course total, so overdue work gets a 0 unless Moodle has a grade. */
@@ -86,10 +96,10 @@ public record MoodleWorksheet(
         boolean getsZero = line.isOverdue()
                 && line.row().number(Column.GRADE).isEmpty()
                 && line.entry()
-                        .resultsFor(exercises)
+                        .resultsFor(total.exercises())
                         .allMatch(each -> each.result().nothingHandedIn() && !each.is(Adjustment.Flag.OVERRIDDEN));
         return line.entry()
-                .pointsForCourseSite(exercises)
+                .pointsForCourseSite(total.exercises())
                 .map(points -> Score.scaled(points, ourMaximum, moodleMaximum))
                 .or(() -> Optional.of(BigDecimal.ZERO.setScale(2)).filter(any -> getsZero));
     }
@@ -101,10 +111,10 @@ public record MoodleWorksheet(
                 : row.gradedAt().time().replace('T', ' ');
     }
 
-    /** Warns about the rows that Moodle will skip without an error, and about existing grades that the file will replace. */
+    /** Warns about the rows that Moodle will skip without an error. */
     private List<String> warnings() {
         List<String> locked = new ArrayList<>();
-        List<String> replaced = new ArrayList<>();
+
         List<String> undated = new ArrayList<>();
         for (Line line : lines) {
             MoodleRow row = line.row();
@@ -112,9 +122,6 @@ public record MoodleWorksheet(
             Optional<BigDecimal> grade = grade(line);
             if (grade.isPresent() && row.isLocked()) {
                 locked.add(Texts.of("{0} ({1})", name, Score.plain(grade.get())));
-            } else if (grade.isPresent()) {
-                SiteCsv.describeReplacedGrade(name, row.number(Column.GRADE), grade.get())
-                        .ifPresent(replaced::add);
             }
             if (row.gradedAt().equals(Arrival.UNKNOWN)
                     && !gradeModifiedTime(row).matches("-?")) {
@@ -125,11 +132,10 @@ public record MoodleWorksheet(
                         SiteCsv.messageWithNames(
                                 "Moodle will skip these grades, because they are locked or overridden in its gradebook: {0}. Unlock them or enter them there.",
                                 locked),
-                        SiteCsv.warningOnReplacedGrades(replaced),
                         SiteCsv.messageWithNames(
                                 "It has no row for {0}, whose points therefore do not reach Moodle. Run grade with a new worksheet of that assignment.",
                                 unlistedStudents.stream()
-                                        .filter(each -> each.pointsForCourseSite(exercises)
+                                        .filter(each -> each.pointsForCourseSite(total.exercises())
                                                 .isPresent())
                                         .map(Entry::name)
                                         .toList()),

@@ -2,16 +2,16 @@ package quorumbook.repl.grading.gradebook;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.format.CleanText;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.Roster;
@@ -42,7 +42,7 @@ final class Spreadsheet implements GradebookFormat {
     }
 
     @Override
-    public WrittenFile write(Path folder, String name, ClassGrades grades, Exercises exercises) throws IOException {
+    public GradebookFile file(String name, ClassGrades grades, Exercises exercises, SiteGrades onSite) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(bytes, "Quorumbook", null)) {
             Worksheet sheet = workbook.newWorksheet("Grades");
@@ -72,9 +72,11 @@ final class Spreadsheet implements GradebookFormat {
                 number(sheet, row, column++, Optional.of(max));
                 text(sheet, row++, column, note(entry, grades, assigned));
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Writing to memory has failed.", e);
         }
-        return new WrittenFile(
-                AtomicFiles.write(folder.resolve(name + ".xlsx"), bytes.toByteArray()), List.of(), List.of());
+        return new GradebookFile(
+                name + ".xlsx", bytes.toByteArray(), List.of(), List.of(), List.of(), Set.of(), List.of());
     }
 
     private static void header(Worksheet sheet, List<String> exercises) {

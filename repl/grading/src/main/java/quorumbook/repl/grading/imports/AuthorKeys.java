@@ -16,7 +16,7 @@ final class AuthorKeys {
     private final Map<String, String> mainKeys = new HashMap<>();
 
     AuthorKeys(List<Authorship> authorships, MoodleClass moodle) {
-        authorships.forEach(each -> identities.put(each.key(), each.upload().identity()));
+        authorships.forEach(each -> identities.put(each.key(), each.identity()));
         // Moodle's participant numbers grow with each assignment, so sorting by them gives a student the key of their
         // first upload.
         Comparator<Authorship> order = Comparator.comparing(
@@ -39,6 +39,10 @@ final class AuthorKeys {
                 .filter(each -> !each.upload().anonymousKey().isEmpty())
                 .forEach(each -> mainKeys.put(each.upload().anonymousKey(), mainKey(each)));
         mainKeys.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+    }
+
+    String nameOf(String key) {
+        return identities.getOrDefault(key, Identity.named(key)).name();
     }
 
     String mainKey(Authorship authorship) {

@@ -1,64 +1,79 @@
 package quorumbook.repl.grading.imports;
 
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.intake.Arrival;
+import quorumbook.repl.grading.intake.Identity;
+import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.Student;
 
 /**
  * Links an upload to one of its authors. A group's upload has several authors.
  *
  * @param student empty unless one of Moodle's grading worksheets (a CSV export) lists the author
- * @param isDraft whether the author had not yet submitted the upload when the teacher downloaded it
- * @param times the submission times in the worksheets that were imported with the download, the last imported worksheet first
+ * @param rows what Moodle's worksheets say about this upload. A worksheet may be older or newer than its download, so they can disagree.
+ * @param doubts the open questions about whether the upload is this author's
  */
 record Authorship(
-        Import source, Submitted upload, String key, Optional<Student> student, boolean isDraft, List<Arrival> times) {
-    /** For an upload about which no worksheet gives a draft status or a submission time. */
+        Import source,
+        Submitted upload,
+        String key,
+        Identity identity,
+        Optional<Student> student,
+        List<MoodleRow> rows,
+        List<Question> doubts) {
+    /** For an upload about which no worksheet says anything. */
     static Authorship of(Import source, Submitted upload, String key, Optional<Student> student) {
-        return new Authorship(source, upload, key, student, false, List.of());
+        return new Authorship(source, upload, key, upload.identity(), student, List.of(), List.of());
+    }
+
+    Authorship with(String newKey, List<Question> questions) {
+        return new Authorship(source, upload, newKey, identity, student, rows, questions);
     }
 
     boolean isAnonymous() {
-        return student.map(Student::isAnonymous).orElse(upload.identity().hidesName());
+        return student.map(Student::isAnonymous).orElse(identity.hidesName());
     }
 
-    private Arrival time() {
-        return times.stream().findFirst().orElse(upload.upload().arrival());
+    /** Whether the author had not submitted the upload when the teacher downloaded it. */
+    boolean isDraft() {
+        return !rows.isEmpty() && rows.stream().allMatch(MoodleRow::isDraft);
     }
 
-    private Optional<Arrival> timeInOtherWorksheet() {
-        return times.stream()
-                .skip(1)
-                .filter(each -> !each.equals(Arrival.UNKNOWN))
-                .findFirst();
+    private List<MoodleRow> datedRows() {
+        return rows.stream()
+                .filter(row -> row.isDraft() == isDraft() && !row.submittedAt().equals(Arrival.UNKNOWN))
+                .toList();
     }
 
     /**
-     * The upload's submission time. If two different uploads get the same time, one of them was imported with the wrong worksheet. The
-     * upload that has a second worksheet then uses that worksheet's time. If both uploads have a second worksheet, only the earlier import
-     * uses it.
+     * The times at which a Moodle upload may have been handed in. A time is not possible if it is the only time of a different upload.
      *
      * @param learnerAuthorships the learner's authorships of all uploads
+     * @param due of the import's assignment, against which the worksheet's status is checked
      */
-    Arrival arrival(List<Authorship> learnerAuthorships) {
-        boolean usesOtherWorksheet = withSameTime(learnerAuthorships)
-                .anyMatch(other -> other.timeInOtherWorksheet().isEmpty() || other.source.number() > source.number());
-        return timeInOtherWorksheet().filter(any -> usesOtherWorksheet).orElse(time());
+    List<Arrival> times(List<Authorship> learnerAuthorships, Optional<ZonedDateTime> due) {
+        List<Arrival> times = datedRows().stream()
+                .filter(row -> learnerAuthorships.stream().noneMatch(other -> other.excludes(this, row.submittedAt())))
+                .flatMap(row -> Stream.concat(Stream.of(row.submittedAt()), due.flatMap(row::timeByStatus).stream()))
+                .distinct()
+                .toList();
+        return times.isEmpty() ? List.of(Arrival.UNKNOWN) : times;
     }
 
-    boolean hasAmbiguousTime(List<Authorship> learnerAuthorships) {
-        return timeInOtherWorksheet().isEmpty()
-                && withSameTime(learnerAuthorships)
-                        .anyMatch(other -> other.timeInOtherWorksheet().isEmpty());
-    }
-
-    private Stream<Authorship> withSameTime(List<Authorship> learnerAuthorships) {
-        return learnerAuthorships.stream()
-                .filter(any -> !times.isEmpty() && !time().equals(Arrival.UNKNOWN))
-                .filter(other -> other.upload.upload().equals(upload.upload())
-                        && other.time().equals(time()))
-                .filter(other -> !other.upload.fingerprint().equals(upload.fingerprint()));
+    private boolean excludes(Authorship other, Arrival time) {
+        boolean isAsCertain =
+                !source.worksheets().isEmpty() || other.source.worksheets().isEmpty();
+        return isAsCertain
+                && upload.upload().equals(other.upload.upload())
+                && !upload.fingerprint().equals(other.upload.fingerprint())
+                && datedRows().stream()
+                        .map(MoodleRow::submittedAt)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(time));
     }
 }

@@ -1,22 +1,31 @@
 package quorumbook.repl.grading.imports;
 
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.Import.Kind;
+import quorumbook.repl.grading.imports.Submitted.Rival;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.roster.Participants;
 import quorumbook.repl.grading.roster.Roster;
+import quorumbook.repl.grading.term.Assignment;
 
 /** Who has handed in what, and when. It is computed only from the imports, the assignments and the roster, never from earlier results. */
 public final class ClassWork {
@@ -29,16 +38,22 @@ public final class ClassWork {
     private final Map<List<String>, List<HandIn>> drafts = new LinkedHashMap<>();
     private final Map<List<String>, List<HandIn>> inOtherImports = new LinkedHashMap<>();
 
-    private final Set<String> learnersWithAmbiguousTimes = new TreeSet<>();
+    private final Questions questions;
 
     /** @param roster the teacher's own roster, as opposed to a Moodle worksheet */
-    public ClassWork(Scopes scopes, Optional<Roster> roster) {
+    public ClassWork(Scopes scopes, Optional<Roster> roster, Questions questions) {
         this.scopes = scopes;
-        moodle = new MoodleClass(scopes, roster);
-        List<Authorship> authorships = imports().active().stream()
-                .flatMap(source ->
-                        imports().uploads(source).stream().flatMap(upload -> moodle.authors(upload, source).stream()))
-                .toList();
+        this.questions = questions;
+        moodle = new MoodleClass(scopes, roster, questions);
+        CanvasGroups canvas = new CanvasGroups(scopes, roster, questions);
+        List<Authorship> found = new ArrayList<>();
+        for (Import source : imports().active()) {
+            imports().uploads(source).forEach(upload -> found.addAll(moodle.authors(upload, source)));
+            if (source.kind() == Kind.DOWNLOAD) {
+                found.addAll(canvas.otherMembers(source));
+            }
+        }
+        List<Authorship> authorships = new FolderNamesakes(scopes, questions).tellApart(found);
         keys = new AuthorKeys(authorships, moodle);
         Map<Integer, List<String>> importExercises =
                 imports().active().stream().collect(Collectors.toMap(Import::number, scopes::gradedExercises));
@@ -48,37 +63,40 @@ public final class ClassWork {
                 .collect(Collectors.groupingBy(keys::mainKey, TreeMap::new, Collectors.toList()))
                 .values()) {
             for (Authorship authorship : ofOneLearner) {
-                add(
-                        authorship,
-                        authorship.arrival(ofOneLearner),
-                        importExercises.getOrDefault(authorship.source().number(), List.of()),
-                        allGradedExercises);
-                if (authorship.hasAmbiguousTime(ofOneLearner)) {
-                    learnersWithAmbiguousTimes.add(keys.mainKey(authorship));
-                }
+                List<String> exercises =
+                        importExercises.getOrDefault(authorship.source().number(), List.of());
+                List<Assignment> assignments = scopes.term().findByExercise(exercises);
+                Optional<ZonedDateTime> due = assignments.stream()
+                        .findFirst()
+                        .filter(any -> assignments.size() == 1)
+                        .map(Assignment::due);
+                List<Arrival> times = authorship.rows().isEmpty()
+                        ? List.of(authorship.upload().upload().arrival())
+                        : authorship.times(ofOneLearner, due);
+                add(authorship, times, exercises, allGradedExercises);
             }
         }
-        dropReplacedResults();
+        checkResultsOfEarlierReleases();
         addUngradedWork();
     }
 
     /** Adds one author's hand-ins for the {@code importExercises} exercises. {@code allGradedExercises} has the exercises that any import is graded for. */
     private void add(
-            Authorship authorship, Arrival arrival, List<String> importExercises, Set<String> allGradedExercises) {
+            Authorship authorship, List<Arrival> times, List<String> importExercises, Set<String> allGradedExercises) {
         Submitted upload = authorship.upload();
         for (String exercise : importExercises) {
-            List<HandIn> texts = texts(authorship, exercise, arrival);
+            List<HandIn> texts = texts(authorship, exercise, times);
             Optional<Problem> problem = Optional.ofNullable(upload.problems().get(exercise));
             if (authorship.isDraft() && !texts.isEmpty()) {
                 addTo(drafts, texts);
-                problem = Optional.of(Problem.DRAFT);
+                problem = Optional.of(Problem.MISSING);
             } else if (texts.isEmpty() && authorship.source().kind() != Kind.EARLIER_RELEASE) {
                 problem = problem.or(() -> Optional.of(Problem.MISSING));
             } else {
                 handIns.addAll(texts);
             }
-            problem.ifPresent(each ->
-                    handIns.add(handIn(authorship, exercise, "", arrival).with(each)));
+            problem.ifPresent(each -> handIns.add(
+                    handIn(authorship, exercise, new Rival("", ""), times).with(each)));
         }
         // Record work for exercises that this import is not graded for. Skip anonymous learners, whose key differs in
         // each assignment.
@@ -86,7 +104,7 @@ public final class ClassWork {
                 .filter(exercise -> !authorship.isAnonymous()
                         && allGradedExercises.contains(exercise)
                         && !importExercises.contains(exercise))
-                .forEach(exercise -> addTo(inOtherImports, texts(authorship, exercise, arrival)));
+                .forEach(exercise -> addTo(inOtherImports, texts(authorship, exercise, times)));
         if (authorship.source().kind() == Kind.DOWNLOAD && upload.identity().site() == Identity.Site.MOODLE) {
             moodle.assignmentOf(authorship.source())
                     .recipients()
@@ -95,25 +113,29 @@ public final class ClassWork {
         }
     }
 
-    private List<HandIn> texts(Authorship authorship, String exercise, Arrival uploadArrival) {
+    private List<HandIn> texts(Authorship authorship, String exercise, List<Arrival> uploadTimes) {
         return authorship.upload().versionsOf(exercise).stream()
-                .map(each -> handIn(
-                        authorship,
-                        exercise,
-                        each.sha256(),
-                        authorship.times().isEmpty() ? each.arrival() : uploadArrival))
+                .flatMap(version -> authorship.upload().filesOf(version.sha256()).stream()
+                        .map(file -> handIn(
+                                authorship,
+                                exercise,
+                                file,
+                                authorship.rows().isEmpty() ? List.of(version.arrival()) : uploadTimes)))
                 .toList();
     }
 
-    private HandIn handIn(Authorship authorship, String exercise, String sha256, Arrival arrival) {
+    private HandIn handIn(Authorship authorship, String exercise, Rival file, List<Arrival> times) {
         return new HandIn(
-                keys.mainKey(authorship),
-                exercise,
-                sha256,
-                Optional.empty(),
-                arrival,
-                authorship.upload(),
-                authorship.source());
+                        keys.mainKey(authorship),
+                        exercise,
+                        file.sha256(),
+                        file.path(),
+                        Optional.empty(),
+                        times,
+                        authorship.upload(),
+                        authorship.source(),
+                        authorship.doubts())
+                .with(scopes.questionsAbout(authorship.source()));
     }
 
     private static void addTo(Map<List<String>, List<HandIn>> byAnswer, List<HandIn> texts) {
@@ -121,17 +143,66 @@ public final class ClassWork {
                 .add(each));
     }
 
-    /** Drops a result migrated from an earlier release if it has no time or is under a group's name, and a download has the same upload. */
-    private void dropReplacedResults() {
-        Map<List<String>, HandIn> downloaded = new HashMap<>();
-        handIns.stream()
+    /**
+     * Compares the texts that a release up to 1.11.0 has stored with the downloads for the same exercise. Those releases could store a wrong
+     * time, a group's work under the group's name, or another week's upload.
+     */
+    private void checkResultsOfEarlierReleases() {
+        List<HandIn> downloaded = handIns.stream()
                 .filter(each -> each.source().kind() == Kind.DOWNLOAD)
-                .forEach(each -> downloaded.put(List.of(each.upload().key(), each.exercise()), each));
-        handIns.removeIf(each -> {
-            HandIn newer = downloaded.get(List.of(each.upload().key(), each.exercise()));
-            return each.source().kind() == Kind.EARLIER_RELEASE
-                    && newer != null
-                    && (each.isUndated() || moodle.isOfAGroup(newer.upload(), newer.source()));
+                .toList();
+        Set<String> exercises = downloaded.stream().map(HandIn::exercise).collect(Collectors.toSet());
+        Map<List<String>, HandIn> byText = new HashMap<>();
+        downloaded.forEach(each -> byText.put(List.of(each.upload().key(), each.exercise(), each.textSha256()), each));
+        for (ListIterator<HandIn> all = handIns.listIterator(); all.hasNext(); ) {
+            HandIn old = all.next();
+            if (old.source().kind() != Kind.EARLIER_RELEASE || !exercises.contains(old.exercise())) {
+                continue;
+            }
+            HandIn same = byText.get(List.of(old.upload().key(), old.exercise(), old.textSha256()));
+            Fact<String> counts = Fact.of("yes");
+            if (same != null && (old.isUndated() || moodle.isOfAGroup(same.upload(), same.source()))) {
+                counts = Fact.of("no");
+            } else if (same == null
+                    && old.hasText()
+                    && old.upload().identity().site().isCourseSite()) {
+                counts = askWhetherItCounts(
+                        "earlier",
+                        old,
+                        "An earlier release has stored work of {0} for {1} that no download has. It may have come with another week's download. Does it count?");
+            }
+            if (counts.is("no")) {
+                all.remove();
+            } else {
+                all.set(old.with(counts.questions()));
+            }
+        }
+    }
+
+    private Fact<String> askWhetherItCounts(String topic, HandIn handIn, String template) {
+        return questions.ask(
+                Question.about(topic, LessonId.of(handIn.exercise()).name())
+                        .of(handIn.learner())
+                        .basis(handIn.learner(), handIn.textSha256())
+                        .choice("yes", Message.of("It counts."))
+                        .choice("no", Message.of("It does not count."))
+                        .text(Message.of(template, keys.nameOf(handIn.learner()), handIn.exercise())));
+    }
+
+    /** Asks about the last draft of each answer that was never submitted. */
+    private void addDrafts() {
+        drafts.values().removeIf(versions -> {
+            HandIn last = Versions.inOrder(versions).get(versions.size() - 1);
+            Fact<String> counts = askWhetherItCounts(
+                    "draft", last, "Moodle has only a draft of {0} for {1}, which was not submitted. Does it count?");
+            if (counts.is("yes")) {
+                versions.stream()
+                        .filter(each -> each.source().number() == last.source().number())
+                        .forEach(handIns::add);
+            } else if (!counts.is("no")) {
+                handIns.add(last.with(counts.questions()).with(Problem.DRAFT));
+            }
+            return counts.value().isPresent();
         });
     }
 
@@ -146,6 +217,8 @@ public final class ClassWork {
                 .collect(Collectors.toSet());
         drafts.keySet().removeAll(withText);
         inOtherImports.keySet().removeAll(withText);
+        inOtherImports.keySet().removeAll(drafts.keySet());
+        addDrafts();
         for (HandIn each : ungradedHandIns()) {
             if (!each.upload().identity().site().isCourseSite()) {
                 handIns.add(each.with(Problem.NOT_GRADED));
@@ -174,17 +247,12 @@ public final class ClassWork {
         Map<List<String>, List<HandIn>> all = new LinkedHashMap<>(inOtherImports);
         all.putAll(drafts);
         return all.values().stream()
-                .map(ofOneLearner -> HandIns.inOrder(ofOneLearner).get(ofOneLearner.size() - 1))
+                .map(ofOneLearner -> Versions.inOrder(ofOneLearner).get(ofOneLearner.size() - 1))
                 .toList();
     }
 
     public boolean isDraft(HandIn ungradedHandIn) {
         return drafts.containsKey(ungradedHandIn.learnerAndExercise());
-    }
-
-    /** The learners who have two different uploads with the same submission time. */
-    public Set<String> learnersWithAmbiguousTimes() {
-        return Collections.unmodifiableSet(learnersWithAmbiguousTimes);
     }
 
     public List<MoodleAssignment> moodleAssignments() {

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.imports.Submitted.Version;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Learners;
-import quorumbook.repl.grading.intake.SiteUpload;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
@@ -24,7 +24,7 @@ import quorumbook.repl.grading.term.StateFile;
 import quorumbook.repl.grading.term.Term;
 
 /**
- * Migrates the results that releases up to 1.11.0 have stored into imports that give the same points. Each assignment gets its own import,
+ * Migrates the results that releases up to 1.11.0 have stored into imports. Each assignment gets its own import,
  * and so does each exercise that the teacher named outside an assignment, so that the teacher can withdraw one week whose points were
  * wrong. The old files are not changed.
  */
@@ -80,7 +80,9 @@ public final class EarlierReleaseMigration {
                     .map(AttemptResult::exercise)
                     .filter(namedExercises::contains)
                     .toList();
-            imports.add(read(results, history), Scope.of(exercises, Term.NONE), List.of(), term);
+            Instant lastGraded = Collections.max(
+                    results.stream().map(AttemptResult::gradedAt).toList());
+            imports.add(read(results, history), Scope.of(exercises, Term.NONE), List.of(), term, lastGraded);
         }
     }
 
@@ -90,17 +92,8 @@ public final class EarlierReleaseMigration {
         Map<String, Submitted> uploads = new TreeMap<>();
         Map<String, String> texts = new HashMap<>();
         for (AttemptResult result : latest) {
-            Submitted upload = uploads.computeIfAbsent(
-                    result.learner(),
-                    key -> new Submitted(
-                            key,
-                            "",
-                            learners.identity(key),
-                            SiteUpload.NONE,
-                            new TreeMap<>(),
-                            new TreeMap<>(),
-                            new ArrayList<>(),
-                            List.of()));
+            Submitted upload =
+                    uploads.computeIfAbsent(result.learner(), key -> Submitted.empty(key, learners.identity(key)));
             for (StoredHandIn each : history.apply(result)) {
                 if (!each.isCopy() && addText(result, each.submitted(), texts)) {
                     upload.versions().add(new Version(each.exercise(), each.submitted(), each.arrival()));

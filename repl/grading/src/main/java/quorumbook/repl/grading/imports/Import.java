@@ -1,18 +1,21 @@
 package quorumbook.repl.grading.imports;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.term.Term;
 
 /**
  * One set of submissions that a {@code grade} command was given, such as a download from Canvas or Moodle, or a folder.
  *
  * @param number identifies the import when the teacher withdraws it; never reused
- * @param paths absolute, as they were at the time of the import
- * @param time when this content was first imported
+ * @param paths absolute. They are stored relative to the grades folder, so that a copy of the course uses its own files.
+ * @param time when these uploads were first imported, so none of them was handed in later
  * @param content the SHA-256 that is the name of the stored files with the uploads and their texts
  * @param worksheets the Moodle grading worksheets that were imported with the submissions, the latest first
  * @param remarks messages about files that were not submissions
@@ -59,26 +62,59 @@ public record Import(
         return paths.size() == 1 ? first : Texts.of("{0} and {1} more", first, paths.size() - 1);
     }
 
-    Import with(Scope newScope) {
-        return new Import(number, kind, paths, time, newScope, content, worksheets, remarks, withdrawn);
+    Import withPaths(UnaryOperator<String> change) {
+        return new Import(
+                number,
+                kind,
+                paths.stream().map(change).toList(),
+                time,
+                scope,
+                content,
+                worksheets,
+                remarks,
+                withdrawn);
+    }
+
+    /** Whether both were read from the same folders, or one from a folder inside the other's. */
+    boolean isOfSameFolder(Import other) {
+        return kind != Kind.DOWNLOAD && kind == other.kind && (isInside(other) || other.isInside(this));
+    }
+
+    private boolean isInside(Import other) {
+        return paths.stream()
+                .map(Path::of)
+                .allMatch(path -> other.paths.stream().anyMatch(path::startsWith));
+    }
+
+    public boolean isGone() {
+        return !paths.stream().map(Path::of).allMatch(Files::exists);
     }
 
     Import asWithdrawn() {
         return new Import(number, kind, paths, time, scope, content, worksheets, remarks, true);
     }
 
-    /** A copy of this import that inherits the number and worksheets of {@code earlier}, an import of the same source that it replaces. */
-    Import replacing(Import earlier) {
+    /**
+     * A copy that takes the place of {@code earlier}, an import of the same source.
+     *
+     * @param keptWorksheets those of the earlier import that still apply
+     */
+    Import replacing(Import earlier, List<WorksheetFile> keptWorksheets, Term term) {
         Map<String, WorksheetFile> all = new LinkedHashMap<>();
         worksheets.forEach(each -> all.put(each.content(), each));
-        earlier.worksheets.forEach(each -> all.put(each.content(), each));
-        Instant firstImportTime = content.equals(earlier.content) ? earlier.time : time;
+        keptWorksheets.forEach(each -> all.put(each.content(), each));
+        boolean isDownload = kind == Kind.DOWNLOAD;
+        Scope newScope = isDownload ? scope.after(earlier.scope, term) : scope;
+        // The same files may have been handed in to another assignment later.
+        boolean keepsTime = isDownload
+                ? newScope.exercisesIn(term).containsAll(earlier.scope.exercisesIn(term))
+                : content.equals(earlier.content);
         return new Import(
                 earlier.number,
                 kind,
                 paths,
-                firstImportTime,
-                scope,
+                keepsTime ? earlier.time : time,
+                newScope,
                 content,
                 List.copyOf(all.values()),
                 remarks,

@@ -2,13 +2,10 @@ package quorumbook.repl.grading.imports;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,17 +13,19 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.term.StateFile;
+import quorumbook.repl.grading.store.Store;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The files in {@code imports/}, which are named after their content's hash and never change. New files stay in memory until saved. */
 final class ImportFiles {
     static final String FOLDER = "imports";
+
+    /** Exists from the first saved file until the first list of imports is saved, so that a crash in between is not taken for a lost list. */
+    private static final String UNLISTED = ".unlisted";
 
     private final Path gradesFolder;
     private final Map<String, byte[]> unsaved = new HashMap<>();
@@ -68,56 +67,86 @@ final class ImportFiles {
     }
 
     List<Submitted> uploads(Import source) {
-        return uploads.computeIfAbsent(
-                source.content(),
-                contentHash -> new StateFile<>(FOLDER + "/" + contentHash + ".json", Content.class)
-                        .read(gradesFolder)
-                        .orElseThrow(() -> new IllegalArgumentException(Message.of(
-                                "The files of import {0} are missing in {1}. Restore them from a backup, or add --withdraw {0} and give its download again.",
-                                source.number(), gradesFolder.resolve(FOLDER))))
-                        .uploads());
+        return uploads.computeIfAbsent(source.content(), contentHash -> {
+            try {
+                new ZipFile(path(contentHash + ".zip").toFile()).close();
+            } catch (IOException e) {
+                throw damaged(source, contentHash + ".zip");
+            }
+            source.worksheets().stream()
+                    .filter(each -> !worksheets.containsKey(each.content()))
+                    .forEach(each -> verified(source, each.content(), ".csv"));
+            return JsonMapper.shared()
+                    .readValue(verified(source, contentHash, ".json"), Content.class)
+                    .uploads();
+        });
     }
 
+    private byte[] verified(Import source, String contentHash, String extension) {
+        try {
+            byte[] bytes = StoredFile.bytes(path(contentHash + extension));
+            if (Sha256.of(bytes).equals(contentHash)) {
+                return bytes;
+            }
+        } catch (IOException e) {
+            // A missing file has the same remedy as a changed one.
+        }
+        throw damaged(source, contentHash + extension);
+    }
+
+    private IllegalArgumentException damaged(Import source, String name) {
+        return new IllegalArgumentException(Message.of(
+                "{0} is damaged or missing. It belongs to import {1}, {2}. Restore it from a backup, or give {2} again with --withdraw {1}.",
+                path(name), source.number(), source.name()));
+    }
+
+    /** {@link #uploads} has verified the file. */
     Roster worksheet(Import.WorksheetFile file) {
         return worksheets.computeIfAbsent(file.content(), contentHash -> Roster.read(path(contentHash + ".csv")));
     }
 
     /** Reads from a saved import each text that has its SHA-256 in {@code wantedHashes}. The result's keys are those hashes. */
-    Map<String, String> texts(Import source, Set<String> wantedHashes) throws IOException {
+    Map<String, String> texts(Import source, Set<String> wantedHashes) {
         Map<String, String> texts = new HashMap<>();
         try (ZipFile zip = new ZipFile(path(source.content() + ".zip").toFile())) {
             for (String sha256 : wantedHashes) {
-                try (InputStream in = zip.getInputStream(zip.getEntry(sha256))) {
-                    texts.put(sha256, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                ZipEntry entry = zip.getEntry(sha256);
+                String text = entry == null
+                        ? ""
+                        : new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+                if (!Sha256.of(text).equals(sha256)) {
+                    throw damaged(source, source.content() + ".zip");
                 }
+                texts.put(sha256, text);
             }
+        } catch (IOException e) {
+            throw damaged(source, source.content() + ".zip");
         }
         return texts;
     }
 
-    void save() throws IOException {
+    /** Whether there are files that a saved list of imports has referred to. */
+    boolean haveBeenListed() {
+        String[] names = gradesFolder.resolve(FOLDER).toFile().list();
+        return names != null && names.length > 0 && Files.notExists(path(UNLISTED));
+    }
+
+    void save(Store store, boolean isFirst) throws IOException {
+        if (isFirst) {
+            store.save(FOLDER + "/" + UNLISTED, "");
+        }
         for (Map.Entry<String, byte[]> each : unsaved.entrySet()) {
-            AtomicFiles.writeDurably(path(each.getKey()), each.getValue());
-            AtomicFiles.syncFolder(gradesFolder.resolve(FOLDER));
+            store.save(FOLDER + "/" + each.getKey(), each.getValue());
         }
         unsaved.clear();
     }
 
-    /** Deletes the files, named by a SHA-256, that belong to none of these imports. */
-    void keepOnly(List<Import> imports) throws IOException {
-        Set<String> used = new HashSet<>();
-        for (Import each : imports) {
-            used.add(each.content());
-            each.worksheets().forEach(file -> used.add(file.content()));
-        }
-        try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(Files.createDirectories(gradesFolder.resolve(FOLDER)))) {
-            for (Path file : files) {
-                String contentHash = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
-                if (contentHash.matches("\\p{XDigit}{64}") && !used.contains(contentHash)) {
-                    Files.delete(file);
-                }
-            }
+    /** Call it once the list of imports is saved. */
+    void finishSaving(Set<String> replacedContents) throws IOException {
+        Files.deleteIfExists(path(UNLISTED));
+        for (String contentHash : replacedContents) {
+            Files.deleteIfExists(path(contentHash + ".json"));
+            Files.deleteIfExists(path(contentHash + ".zip"));
         }
     }
 

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.imports.Import.Kind;
 import quorumbook.repl.grading.imports.Import.WorksheetFile;
@@ -26,14 +26,20 @@ import quorumbook.repl.grading.term.Term;
 /** The imports of a grades folder, in the order in which they were last imported. Changes stay in memory until they are saved. */
 public final class Imports {
     private static final StateFile<Content> FILE = new StateFile<>("imports.json", Content.class);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private final Path gradesFolder;
     private final ImportFiles files;
     private final List<Import> all = new ArrayList<>();
-    private Optional<Content> stored;
+    private final RelativePaths relativePaths;
+    /** The earlier contents of the folders that were given again. */
+    private final Set<String> replacedContents = new HashSet<>();
 
-    record Content(int version, List<Import> imports) {}
+    private Optional<Content> stored;
+    private int lastNumber;
+
+    /** @param lastNumber the highest number that an import has had */
+    record Content(int version, int lastNumber, List<Import> imports) {}
 
     /**
      * The submissions that a command has read, before they are stored as an import.
@@ -52,28 +58,37 @@ public final class Imports {
                     .toList();
             return new ReadSubmissions(kind, paths, uploads, texts, named.remarks());
         }
-
-        public static List<Submitted> uploads(List<Intake> forAllExercises) {
-            return forAllExercises.stream()
-                    .map(each -> Submitted.of(each, Optional.empty(), new HashMap<>()))
-                    .toList();
-        }
     }
 
     private Imports(Path gradesFolder) {
         this.gradesFolder = gradesFolder;
         files = new ImportFiles(gradesFolder);
-        stored = FILE.read(gradesFolder);
+        relativePaths = new RelativePaths(gradesFolder);
+        stored = read();
+    }
+
+    private Optional<Content> read() {
+        return FILE.read(gradesFolder, list -> {
+            if (list.path("version").asInt(0) > VERSION) {
+                throw new IllegalArgumentException(Message.of(
+                        "A newer release has written {0}. Update Quorumbook.", gradesFolder.resolve(FILE.name())));
+            }
+            ImportsMigration.apply(list, gradesFolder);
+        });
     }
 
     /** @throws IllegalArgumentException if the list of imports cannot be read */
     public static Imports in(Path gradesFolder) {
         Imports imports = new Imports(gradesFolder);
-        if (imports.stored.filter(each -> each.version() != VERSION).isPresent()) {
+        if (imports.stored.isEmpty() && imports.files.haveBeenListed()) {
             throw new IllegalArgumentException(Message.of(
-                    "A newer release has written {0}. Update Quorumbook.", gradesFolder.resolve(FILE.name())));
+                    "{0} is missing, which says what the stored downloads count for. Restore it from a backup, or grade all submissions into a new folder and copy overrides.csv there.",
+                    gradesFolder.resolve(FILE.name())));
         }
-        imports.stored.ifPresent(content -> imports.all.addAll(content.imports()));
+        imports.stored.ifPresent(content -> {
+            imports.lastNumber = content.lastNumber();
+            content.imports().forEach(each -> imports.all.add(each.withPaths(imports.relativePaths::absolute)));
+        });
         return imports;
     }
 
@@ -84,12 +99,32 @@ public final class Imports {
 
     /** Whether another run has changed the stored list of imports since this object read it. */
     public boolean areOutdated() {
-        return !stored.equals(FILE.read(gradesFolder));
+        return !stored.equals(read());
     }
 
     /** The imports that are not withdrawn. */
     public List<Import> active() {
         return all.stream().filter(each -> !each.withdrawn()).toList();
+    }
+
+    /** The active imports of that kind. */
+    public List<Import> active(Kind kind) {
+        return active().stream().filter(each -> each.kind() == kind).toList();
+    }
+
+    /** Whether this import was not in the folder when the list was read. */
+    public boolean isNew(Import source) {
+        return source.number() > stored.map(Content::lastNumber).orElse(0);
+    }
+
+    /** Whether any import has had a worksheet, whose students then served as a roster. */
+    public boolean haveHadWorksheets() {
+        return all.stream().anyMatch(each -> !each.worksheets().isEmpty());
+    }
+
+    /** The import's paths as they are stored. */
+    List<String> storedPaths(Import source) {
+        return source.withPaths(relativePaths::stored).paths();
     }
 
     public List<Submitted> uploads(Import source) {
@@ -100,7 +135,7 @@ public final class Imports {
         return files.worksheet(file);
     }
 
-    public Map<String, String> texts(Import source, Set<String> sha256s) throws IOException {
+    public Map<String, String> texts(Import source, Set<String> sha256s) {
         return files.texts(source, sha256s);
     }
 
@@ -116,32 +151,43 @@ public final class Imports {
     }
 
     /** Adds the submissions as a new import and returns that import. It replaces any earlier import of the same source. */
-    public Import add(ReadSubmissions reading, Scope scope, List<Path> worksheets, Term term) throws IOException {
+    public Import add(ReadSubmissions reading, Scope scope, List<Path> worksheets, Term term, Instant now)
+            throws IOException {
         List<WorksheetFile> sheets = new ArrayList<>();
         for (Path each : worksheets) {
             sheets.add(files.addWorksheet(each));
         }
         Import next = new Import(
-                1 + all.stream().mapToInt(Import::number).max().orElse(0),
+                lastNumber + 1,
                 reading.kind(),
                 Import.absolute(reading.paths()),
-                Instant.now(),
+                now,
                 scope,
                 files.add(withAnonymousKeys(reading.uploads()), reading.texts()),
                 sheets,
                 reading.remarks(),
                 false);
-        if (next.kind() == Kind.DOWNLOAD) {
-            next = shareScopeWithSameAssignment(next, term);
-        }
-        for (Import earlier : List.copyOf(all)) {
+        for (Import earlier : active(next.kind())) {
             if (isReplaced(earlier, next, term)) {
                 all.remove(earlier);
-                next = next.replacing(earlier);
+                next = next.replacing(earlier, worksheetsOfSameAssignment(earlier, next), term);
+                if (next.kind() != Kind.DOWNLOAD) {
+                    replacedContents.add(earlier.content());
+                }
             }
         }
+        lastNumber = Math.max(lastNumber, next.number());
         all.add(next);
         return next;
+    }
+
+    /** Moodle numbers the participants anew in each assignment. So a new worksheet without any of the earlier numbers corrects a mistake. */
+    private List<WorksheetFile> worksheetsOfSameAssignment(Import earlier, Import next) {
+        Set<String> participants = participants(next);
+        return earlier.worksheets().stream()
+                .filter(each -> participants.isEmpty()
+                        || !Collections.disjoint(participants, worksheet(each).participants()))
+                .toList();
     }
 
     /** Links each upload to its earlier anonymous key, so that its verdicts and marks are kept when Canvas or Moodle reveals its author. */
@@ -159,91 +205,63 @@ public final class Imports {
                 .toList();
     }
 
-    /** Applies the exercises that the teacher has named for a download to the earlier downloads of the same assignment too. */
-    private Import shareScopeWithSameAssignment(Import next, Term term) {
-        List<Import> earlier = ofSameAssignment(uploads(next), participants(next));
-        List<String> before = earlier.stream()
-                .flatMap(each -> exercisesEverNamed(each, term))
-                .distinct()
-                .sorted()
-                .toList();
-        Scope scope = next.scope().mergedWithPrevious(before, term);
-        all.replaceAll(each -> earlier.contains(each) ? each.with(scope) : each);
-        return next.with(scope);
+    /** The import of the download that has exactly these uploads. */
+    public Optional<Import> ofSameDownload(List<Intake> uploads) {
+        Set<String> fingerprints = fingerprints(uploads.stream()
+                .map(each -> Submitted.of(each, Optional.empty(), new HashMap<>()))
+                .toList());
+        return active(Kind.DOWNLOAD).stream()
+                .filter(each -> fingerprints(uploads(each)).equals(fingerprints))
+                .findFirst();
     }
 
-    private Stream<String> exercisesEverNamed(Import download, Term term) {
-        boolean countsForAll = download.scope().exercises().isEmpty() && term.equals(Term.NONE);
-        return countsForAll
-                ? uploads(download).stream().flatMap(each -> each.texts().keySet().stream())
-                : Stream.concat(download.scope().exercisesIn(term).stream(), download.scope().earlier().stream());
-    }
-
-    /**
-     * Finds the earlier downloads of the same Canvas or Moodle assignment, which have mostly the same uploads. One shared upload is not
-     * enough, because Canvas lets a student hand in one stored file twice.
-     *
-     * @param participants Moodle's participant numbers in the download's worksheets. They differ between assignments, unlike a group's id.
-     */
-    public List<Import> ofSameAssignment(List<Submitted> uploads, Set<String> participants) {
-        Set<String> ownFingerprints = fingerprints(uploads);
-        return active().stream()
-                .filter(each -> each.kind() == Kind.DOWNLOAD)
-                .filter(each -> {
-                    Set<String> otherFingerprints = fingerprints(uploads(each));
-                    long shared = otherFingerprints.stream()
-                            .filter(ownFingerprints::contains)
-                            .count();
-                    return ownFingerprints.equals(otherFingerprints)
-                            || (2 * shared > Math.min(ownFingerprints.size(), otherFingerprints.size())
-                                    && mayBeSame(participants, participants(each)));
-                })
-                .toList();
-    }
-
-    private static boolean mayBeSame(Set<String> participants, Set<String> others) {
-        return participants.isEmpty() || others.isEmpty() || !Collections.disjoint(participants, others);
-    }
-
-    /** Moodle's participant numbers in the worksheet that was last imported with this import. */
+    /** Moodle's participant numbers in the import's worksheets. */
     public Set<String> participants(Import source) {
         return source.worksheets().stream()
-                .limit(1)
                 .flatMap(each -> worksheet(each).participants().stream())
                 .collect(Collectors.toSet());
     }
 
     private static Set<String> fingerprints(List<Submitted> uploads) {
-        return uploads.stream().map(Submitted::fingerprint).collect(Collectors.toSet());
+        // Canvas lets a student hand in a stored file again, and then marks it as late.
+        return uploads.stream()
+                .map(each -> each.fingerprint() + each.upload().arrival().kind())
+                .collect(Collectors.toSet());
     }
 
     private boolean isReplaced(Import earlier, Import next, Term term) {
-        if (earlier.kind() != next.kind() || earlier.withdrawn()) {
-            return false;
-        }
         return switch (next.kind()) {
             case DOWNLOAD -> fingerprints(uploads(earlier)).equals(fingerprints(uploads(next)));
-            case WORKSHEET -> areMostlySame(participants(earlier), participants(next));
-            case FOLDER, CLASSROOM ->
-                isOfSameFolder(earlier, next, term)
-                        && learnersWithWorkOnlyIn(earlier, next, term).isEmpty();
+            case WORKSHEET ->
+                earlier.worksheets()
+                        .get(0)
+                        .content()
+                        .equals(next.worksheets().get(0).content());
+            case CLASSROOM -> hasAllWorkOf(earlier, next, term);
+            // A folder keeps no versions. Under a late rule, an earlier text may earn more, and the time of its import
+            // can show that it was punctual.
+            case FOLDER ->
+                hasAllWorkOf(earlier, next, term)
+                        && (earlier.content().equals(next.content())
+                                || term.findByExercise(earlier.scope().exercisesIn(term)).stream()
+                                        .allMatch(each -> each.late().percent() == 0));
             case EARLIER_RELEASE -> false;
         };
     }
 
-    /** Tolerates students who have joined or left, but not a worksheet of a single section, which must not replace the full worksheet. */
-    private static boolean areMostlySame(Set<String> participants, Set<String> others) {
-        return 2 * participants.stream().filter(others::contains).count()
-                > Math.max(participants.size(), others.size());
+    private boolean hasAllWorkOf(Import earlier, Import later, Term term) {
+        return isOfSameFolder(earlier, later, term)
+                && learnersWithWorkOnlyIn(earlier, later, term).isEmpty();
     }
 
-    /** Whether the later import was read from the same paths, for at least the same exercises. */
+    /** Whether the later import was read from the same paths, or from a class that has moved, for at least the same exercises. */
     public boolean isOfSameFolder(Import earlier, Import later, Term term) {
         List<String> exercises = later.scope().exercisesIn(term);
         boolean hasAllExercises = exercises.isEmpty()
                 || (!earlier.scope().exercises().isEmpty()
                         && exercises.containsAll(earlier.scope().exercisesIn(term)));
-        return earlier.paths().equals(later.paths()) && hasAllExercises;
+        boolean hasMoved = earlier.kind() == Kind.CLASSROOM && earlier.isGone();
+        return (earlier.paths().equals(later.paths()) || hasMoved) && hasAllExercises;
     }
 
     /**
@@ -267,12 +285,16 @@ public final class Imports {
 
     /** Saves the changes. The list of imports is written after the files that it refers to, so a crash leaves the imports as they were. */
     public void save(Store store) throws IOException {
-        files.save();
-        Content content = new Content(VERSION, List.copyOf(all));
+        files.save(store, stored.isEmpty());
+        Content content = new Content(
+                VERSION,
+                lastNumber,
+                all.stream().map(each -> each.withPaths(relativePaths::stored)).toList());
         if (!stored.equals(Optional.of(content))) {
             FILE.write(store, content);
             stored = Optional.of(content);
         }
-        files.keepOnly(all);
+        all.forEach(each -> replacedContents.remove(each.content()));
+        files.finishSaving(replacedContents);
     }
 }

@@ -10,6 +10,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.Import.WorksheetFile;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.roster.MoodleRow;
@@ -21,6 +25,8 @@ import quorumbook.repl.grading.roster.Student;
 final class MoodleClass {
     private final Imports imports;
     private final Scopes scopes;
+    private final Questions questions;
+    private final Map<List<String>, List<WorksheetFile>> worksheetsByExercises = new HashMap<>();
     private final Participants participants;
     private final Map<AssignmentKey, MoodleAssignment> assignments = new LinkedHashMap<>();
     private final Map<List<String>, Map<String, List<MoodleRow>>> groups = new HashMap<>();
@@ -29,29 +35,29 @@ final class MoodleClass {
     /** The number in an upload's name is a participant's or a group's, so individual and group assignments are kept apart. */
     private record AssignmentKey(List<String> exercises, boolean hasGroups) {}
 
-    MoodleClass(Scopes scopes, Optional<Roster> roster) {
+    private record GivenWorksheet(Import source, WorksheetFile file) {}
+
+    MoodleClass(Scopes scopes, Optional<Roster> roster, Questions questions) {
         this.scopes = scopes;
+        this.questions = questions;
         imports = scopes.imports();
-        List<Import> newestFirst = imports.active().stream()
-                .filter(each -> !each.worksheets().isEmpty())
-                .sorted(Comparator.comparing(
-                                (Import each) -> latestTime(each.worksheets().get(0)))
-                        .thenComparing(each -> each.worksheets().get(0).saved())
+        List<GivenWorksheet> newestFirst = imports.active().stream()
+                .flatMap(source -> source.worksheets().stream().map(file -> new GivenWorksheet(source, file)))
+                .sorted(Comparator.comparing((GivenWorksheet each) -> latestTime(each.file()))
+                        .thenComparing(each -> each.file().saved())
                         .reversed())
                 .toList();
-        List<Roster> worksheets = new ArrayList<>();
-        for (Import each : newestFirst) {
-            WorksheetFile file = each.worksheets().get(0);
-            worksheets.add(imports.worksheet(file));
-            rows(file).forEach(assignmentOf(each).rows()::putIfAbsent);
+        for (GivenWorksheet each : newestFirst) {
+            MoodleAssignment assignment = assignmentOf(each.source());
+            rows(each.file()).forEach(assignment.rows()::putIfAbsent);
+            worksheetsByExercises
+                    .computeIfAbsent(assignment.exercises(), any -> new ArrayList<>())
+                    .add(each.file());
         }
         participants = new Participants(
                 roster,
-                worksheets,
-                newestFirst.stream()
-                        .flatMap(each -> each.worksheets().stream().skip(1))
-                        .map(imports::worksheet)
-                        .toList());
+                newestFirst.stream().map(each -> imports.worksheet(each.file())).toList(),
+                questions);
     }
 
     /** The Moodle assignment that the import belongs to. The first import for which this is called provides the assignment's worksheet. */
@@ -111,19 +117,36 @@ final class MoodleClass {
             return List.of(Authorship.of(source, upload, upload.key(), student));
         }
         MoodleAssignment assignment = assignmentOf(source);
-        // If the download came without a worksheet, its numbers may be ids of groups, so the name must match too.
-        boolean cameWithWorksheet = !source.worksheets().isEmpty();
-        List<MoodleRow> participantRows = assignment.hasGroups()
-                ? members(assignment).getOrDefault(Student.groupOf(identity.name()), List.of())
+        List<Authorship> authors = assignment.hasGroups()
+                ? members(assignment).getOrDefault(Student.groupOf(identity.name()), List.of()).stream()
+                        .map(row -> author(key(row), row, upload, source))
+                        .toList()
                 : Stream.ofNullable(assignment.rows().get(identity.id()))
-                        .filter(row -> cameWithWorksheet || row.cells().mayBeAuthorOf(identity))
+                        .flatMap(row -> authorByNumber(row, upload, source).stream())
                         .toList();
-        if (participantRows.isEmpty()) {
-            return List.of(Authorship.of(source, upload, key(upload), Optional.empty()));
+        return authors.isEmpty() ? List.of(Authorship.of(source, upload, key(upload), Optional.empty())) : authors;
+    }
+
+    /** The number in an upload's name may be the id of a group, so the name or the files' names must confirm it. */
+    private Optional<Authorship> authorByNumber(MoodleRow row, Submitted upload, Import source) {
+        boolean isConfirmed = row.cells().mayBeAuthorOf(upload.identity())
+                || source.worksheets().stream()
+                        .anyMatch(each -> AssignmentTitle.areOfOneAssignment(source.name(), each.name())
+                                .orElse(false));
+        if (isConfirmed) {
+            return Optional.of(author(key(upload), row, upload, source));
         }
-        return participantRows.stream()
-                .map(row -> author(assignment.hasGroups() ? key(row) : key(upload), row, upload, source))
-                .toList();
+        Fact<String> isAuthor = questions.ask(Question.about("participant", Integer.toString(source.number()))
+                .of(upload.key())
+                .basis(upload.key(), row.cells().participant())
+                .choice("yes", Message.of("It is that student's work."))
+                .choice("no", Message.of("It is the work of a group or of somebody else."))
+                .text(Message.of(
+                        "The upload {0} has the number of {1} in the worksheet, but another name. Is it that student's work?",
+                        upload.identity().name(), row.cells().label())));
+        return isAuthor.is("no")
+                ? Optional.empty()
+                : Optional.of(author(key(row), row, upload, source).with(key(row), isAuthor.questions()));
     }
 
     private Map<String, List<MoodleRow>> members(MoodleAssignment assignment) {
@@ -135,17 +158,18 @@ final class MoodleClass {
 
     private Authorship author(String key, MoodleRow newest, Submitted upload, Import source) {
         String participant = newest.cells().participant();
-        List<MoodleRow> importedRows = source.worksheets().stream()
+        List<MoodleRow> ownRows = rowsOf(participant, source.worksheets());
+        List<MoodleRow> relevantRows = ownRows.isEmpty()
+                ? rowsOf(participant, worksheetsByExercises.getOrDefault(scopes.namedExercises(source), List.of()))
+                : ownRows;
+        return new Authorship(
+                source, upload, key, upload.identity(), participants.student(participant), relevantRows, List.of());
+    }
+
+    private List<MoodleRow> rowsOf(String participant, List<WorksheetFile> files) {
+        return files.stream()
                 .flatMap(file -> Stream.ofNullable(rows(file).get(participant)))
                 .toList();
-        List<MoodleRow> relevantRows = importedRows.isEmpty() ? List.of(newest) : importedRows;
-        return new Authorship(
-                source,
-                upload,
-                key,
-                participants.student(participant),
-                relevantRows.get(0).isDraft(),
-                relevantRows.stream().map(MoodleRow::submittedAt).distinct().toList());
     }
 
     /** The learner's key. An ambiguous name gets the participant number, because the download shows a shared name only if both uploaded. */

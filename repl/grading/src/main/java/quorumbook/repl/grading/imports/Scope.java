@@ -11,9 +11,9 @@ import quorumbook.repl.grading.term.Term;
  * @param assignments the assignments' names, if the exercises were whole assignments. The import then follows changes to those assignments
  *     in the {@link Term}, the teacher's list of assignments.
  * @param exercises empty if the teacher named no exercise
- * @param earlier the exercises that only earlier commands have named for the same download; used only without a {@link Term}
+ * @param isInDoubt whether it adds up several commands, of which one may have been a mistake, or is from release 1.12.0, which could guess
  */
-public record Scope(List<String> assignments, List<String> exercises, List<String> earlier) {
+public record Scope(List<String> assignments, List<String> exercises, boolean isInDoubt) {
     public static Scope of(List<String> exercises, Term term) {
         List<Assignment> affectedAssignments = term.findByExercise(exercises);
         boolean coversWholeAssignments =
@@ -23,7 +23,7 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
                         ? affectedAssignments.stream().map(Assignment::name).toList()
                         : List.of(),
                 exercises.stream().distinct().sorted().toList(),
-                List.of());
+                false);
     }
 
     /** The named exercises, sorted. If an assignment was renamed, these are the exercises that it had at the time of the import. */
@@ -41,22 +41,20 @@ public record Scope(List<String> assignments, List<String> exercises, List<Strin
                 .toList();
     }
 
-    /**
-     * Merges this scope with the download's previous scope. A new assignment replaces the old assignment, but single exercises accumulate.
-     *
-     * @param before the exercises that the download was graded for until now
-     */
-    Scope mergedWithPrevious(List<String> before, Term term) {
+    /** The scope of a download that is given again. A new assignment replaces the old one, but single exercises add up. */
+    Scope after(Scope earlier, Term term) {
+        if (exercises.isEmpty()) {
+            return term.equals(Term.NONE) ? this : earlier;
+        }
         // The marking page adds its run's downloads again after each edit of the term, which may have moved exercises.
         List<String> named = exercisesIn(term);
-        List<String> others = before.stream().filter(id -> !named.contains(id)).toList();
-        if (term.equals(Term.NONE)) {
-            return exercises.isEmpty() ? this : new Scope(assignments, exercises, others);
-        }
         List<Assignment> namedAssignments = term.findByExercise(named);
-        Stream<String> keptExercises = others.stream()
+        List<String> kept = earlier.exercisesIn(term).stream()
+                .filter(id -> !named.contains(id))
                 .filter(id ->
-                        namedAssignments.isEmpty() || namedAssignments.containsAll(term.findByExercise(List.of(id))));
-        return of(Stream.concat(named.stream(), keptExercises).toList(), term);
+                        namedAssignments.isEmpty() || namedAssignments.containsAll(term.findByExercise(List.of(id))))
+                .toList();
+        Scope all = of(Stream.concat(named.stream(), kept.stream()).toList(), term);
+        return new Scope(all.assignments, all.exercises, term.equals(Term.NONE) && !kept.isEmpty());
     }
 }

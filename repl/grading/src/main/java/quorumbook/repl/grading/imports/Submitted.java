@@ -1,11 +1,14 @@
 package quorumbook.repl.grading.imports;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Intake;
@@ -20,6 +23,7 @@ import quorumbook.repl.grading.intake.SubmittedAnswer;
  * @param texts by exercise, the SHA-256 of the latest text
  * @param problems by exercise, why there is no text
  * @param versions the recorded versions of the answers, if the upload has any, the oldest first
+ * @param rivals by the SHA-256 of a text, all files that the same upload has for its exercise, if they differ
  */
 public record Submitted(
         String key,
@@ -29,8 +33,25 @@ public record Submitted(
         Map<String, String> texts,
         Map<String, Problem> problems,
         List<Version> versions,
-        List<String> remarks) {
+        List<String> remarks,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Map<String, List<Rival>>> rivals) {
     public record Version(String exercise, String sha256, Arrival arrival) {}
+
+    public record Rival(String path, String sha256) {}
+
+    /** An upload without files, to which a caller may add texts, problems and versions. */
+    static Submitted empty(String key, Identity identity) {
+        return new Submitted(
+                key,
+                "",
+                identity,
+                SiteUpload.NONE,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                List.of(),
+                Optional.empty());
+    }
 
     /**
      * @param forNamedExercises the submission as read for the exercises that the command has named; this reading decides about ambiguous files
@@ -42,12 +63,25 @@ public record Submitted(
         forAllExercises.ifPresent(each -> filesByExercise.putAll(each.exercises()));
         filesByExercise.values().removeIf(each -> !(each instanceof SubmittedAnswer.Text));
         filesByExercise.putAll(forNamedExercises.exercises());
+        Map<String, List<Rival>> rivals = new TreeMap<>();
+        Consumer<SubmittedAnswer.Text> store = text -> {
+            texts.put(text.sha256(), text.text());
+            text.rivals().values().forEach(each -> texts.put(each.sha256(), each.text()));
+            if (!text.rivals().isEmpty()) {
+                rivals.put(
+                        text.sha256(),
+                        text.rivals().entrySet().stream()
+                                .map(each ->
+                                        new Rival(each.getKey(), each.getValue().sha256()))
+                                .toList());
+            }
+        };
         Map<String, String> latest = new TreeMap<>();
         Map<String, Problem> problems = new TreeMap<>();
         filesByExercise.forEach((exercise, each) -> {
             if (each instanceof SubmittedAnswer.Text text) {
                 latest.put(exercise, text.sha256());
-                texts.put(text.sha256(), text.text());
+                store.accept(text);
             } else {
                 problems.put(exercise, Problem.of(each));
             }
@@ -55,7 +89,7 @@ public record Submitted(
         List<Version> versions = new ArrayList<>();
         for (Revision each : forAllExercises.orElse(forNamedExercises).revisions()) {
             versions.add(new Version(each.exercise(), each.text().sha256(), each.arrival()));
-            texts.put(each.text().sha256(), each.text().text());
+            store.accept(each.text());
         }
         return new Submitted(
                 forNamedExercises.learner(),
@@ -65,7 +99,8 @@ public record Submitted(
                 latest,
                 problems,
                 versions,
-                forNamedExercises.remarks());
+                forNamedExercises.remarks(),
+                Optional.of(rivals).filter(any -> !rivals.isEmpty()));
     }
 
     /** The exercise's versions, with the latest text appended unless it is among them. */
@@ -80,6 +115,14 @@ public record Submitted(
         return exerciseVersions;
     }
 
+    /** The files that may be meant in place of this text, ending with the text itself, whose name fits best. */
+    List<Rival> filesOf(String sha256) {
+        List<Rival> files =
+                new ArrayList<>(rivals.map(each -> each.get(sha256)).orElse(List.of(new Rival("", sha256))));
+        Collections.reverse(files);
+        return files;
+    }
+
     /** Identifies this upload across downloads, even if the site changes the name of its author. */
     String fingerprint() {
         return (upload.id().isEmpty() ? key : upload.id()) + new TreeSet<>(texts.values());
@@ -91,6 +134,6 @@ public record Submitted(
     }
 
     Submitted withAnonymousKey(String anonymous) {
-        return new Submitted(key, anonymous, identity, upload, texts, problems, versions, remarks);
+        return new Submitted(key, anonymous, identity, upload, texts, problems, versions, remarks, rivals);
     }
 }

@@ -20,6 +20,8 @@ import quorumbook.repl.grading.intake.Inventory.CandidateFile;
  */
 final class AnswerChooser {
     private static final int MAX_NAMES = 3;
+    /** Each is judged, so a submission must not be able to bring hundreds. */
+    private static final int MAX_RIVALS = 6;
 
     private final Inventory inventory;
     private final Collection<String> exercises;
@@ -193,13 +195,17 @@ final class AnswerChooser {
             }
             remarks.addAll(chosen.assumptions());
         }
-        List<CandidateFile> others = all.stream()
-                .filter(other -> !other.content().equals(chosen.content()))
-                .toList();
-        if (!others.isEmpty()) {
-            remarks.add(Texts.of("For {0}, {1} is taken, and not {2}.", exercise, chosen.displayPath(), names(others)));
+        Map<String, SubmittedAnswer.Text> rivals = new LinkedHashMap<>();
+        for (CandidateFile file : Stream.concat(Stream.of(chosen), all.stream()).toList()) {
+            if (file.content().orElseThrow() instanceof SubmittedAnswer.Text text
+                    && !rivals.containsValue(text)
+                    && rivals.size() < MAX_RIVALS) {
+                rivals.put(file.displayPath(), text);
+            }
         }
-        return content;
+        return content instanceof SubmittedAnswer.Text text && rivals.size() > 1
+                ? new SubmittedAnswer.Text(text.text(), text.sha256(), rivals)
+                : content;
     }
 
     private static String names(List<CandidateFile> files) {

@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,18 +15,17 @@ import java.util.Optional;
  * When work was handed in, according to the classroom server or the course site. A file's modification time is never used.
  *
  * @param time in ISO 8601; empty unless the kind is {@code INSTANT} or {@code LOCAL_TIME}
+ * @param zone the zone of a local time as the site abbreviates it, such as {@code EST}, if the site does
  * @param firstSent present if the learner's workbook says that it tried to send the work before it arrived
  */
-public record Arrival(
-        Kind kind,
-        String time,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FirstSent> firstSent) {
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+public record Arrival(Kind kind, String time, Optional<String> zone, Optional<FirstSent> firstSent) {
     public static final Arrival UNKNOWN = new Arrival(Kind.UNKNOWN, "");
 
     public enum Kind {
         UNKNOWN,
         INSTANT,
-        /** Blackboard and Moodle state no zone. */
+        /** The file names of Blackboard and the worksheets of Moodle have no zone. */
         LOCAL_TIME,
         /** Canvas states no time, only whether the work was late. */
         MARKED_LATE,
@@ -39,11 +39,12 @@ public record Arrival(
     public record FirstSent(Instant time, boolean classWasOff) {}
 
     public Arrival(Kind kind, String time) {
-        this(kind, time, Optional.empty());
+        this(kind, time, Optional.empty(), Optional.empty());
     }
 
     public static Arrival delayed(Instant arrived, Instant firstSent, boolean classWasOff) {
-        return new Arrival(Kind.INSTANT, arrived.toString(), Optional.of(new FirstSent(firstSent, classWasOff)));
+        return new Arrival(
+                Kind.INSTANT, arrived.toString(), Optional.empty(), Optional.of(new FirstSent(firstSent, classWasOff)));
     }
 
     public static Arrival at(Instant time) {
@@ -71,5 +72,20 @@ public record Arrival(
             case LOCAL_TIME -> Optional.of(LocalDateTime.parse(time).atZone(zone));
             case UNKNOWN, MARKED_LATE, MARKED_PUNCTUAL -> Optional.empty();
         };
+    }
+
+    Arrival inZone(Optional<String> abbreviation) {
+        return new Arrival(kind, time, abbreviation, firstSent);
+    }
+
+    /** Like {@link #in}, but follows the stated zone. There are several times if its abbreviation is ambiguous, as {@code CST} is. */
+    public List<ZonedDateTime> possibleIn(ZoneId dueZone) {
+        if (zone.isEmpty() || kind != Kind.LOCAL_TIME) {
+            return in(dueZone).stream().toList();
+        }
+        LocalDateTime local = LocalDateTime.parse(time);
+        return ZoneAbbreviation.offsets(zone.get(), local, dueZone).stream()
+                .map(offset -> local.atOffset(offset).atZoneSameInstant(dueZone))
+                .toList();
     }
 }

@@ -1,8 +1,6 @@
 package quorumbook.repl.grading.intake;
 
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,11 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import quorumbook.repl.file.SavedText;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.grading.intake.Identity.Site;
 
 /** Recognizes the bulk download of a course site, such as Moodle, by its file names, and assigns its files to learners. */
@@ -29,24 +23,29 @@ final class Downloads {
     private static final Pattern MOODLE = Pattern.compile("(?s)(.+?)(?:_(\\d+))?_assignsubmission_([a-z]+)(?:_(.*))?");
 
     /**
-     * From Canvas's lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. A group's name may end in a
-     * small number, as in {@code team_1}. Anonymous grading leaves out the name, and has five characters in place of the user id.
+     * From Canvas's lib/content_zipper.rb: name, user id, and then the file's id and name, or a typed text. A group's name is in lower case
+     * too, and may have underscores or end in a small number, as in {@code team_1}. Anonymous grading leaves out the name, and has five
+     * characters in place of the user id.
      */
     private static final Pattern CANVAS = Pattern.compile("(?si)(?:(?<hidden>(?:late_)?anon_[a-z0-9]{5})"
-            + "|(?<name>[^_]+(?:_\\d\\d?(?=(?:_late)?_\\d{3,}_\\d+_))?)(?<late>_late)?_(?<user>\\d+))"
-            + "_(?:(?<id>\\d+)_(?<file>.+)|(?<typed>(?:text|link)\\.html))");
+            + "|(?<name>(?:[^_]+|(?-i:[^_A-Z]+(?:_(?!\\d+_)[^_A-Z]+){1,9}?))(?:_\\d\\d?(?=(?:_late)?_\\d{3,}_\\d+_))?)"
+            + "(?<late>_late)?_(?<user>\\d+))_(?:(?<id>\\d+)_(?<file>.+)|(?<typed>(?:text|link)\\.html))");
 
+    /** TITLE_USER_attempt_TIME_FILE, with the word "attempt" in the site's language. */
     private static final Pattern BLACKBOARD =
-            Pattern.compile("(?s)(.+)_attempt_(\\d{4}(?:-\\d\\d){5})(?:_(.+)|\\.txt)");
+            Pattern.compile("(?s)(.+?_.+?)_[\\p{L}\\p{M} ]+_(\\d{4}(?:-\\d\\d){5})(?:_(.+)|\\.txt)");
+
     private static final Pattern GRADESCOPE = Pattern.compile("submission_\\d+");
-    private static final String METADATA = "submission_metadata.yml";
-    private static final int MAX_METADATA_BYTES = 16 << 20;
 
     private final List<Item> entries;
     private final List<String> remarks = new ArrayList<>();
+    private String title = "";
 
-    /** @param otherEntries entries that belong to no learner of the site */
-    record Download(List<Upload> uploads, List<Item> otherEntries, List<String> remarks) {}
+    /**
+     * @param otherEntries entries that belong to no learner of the site
+     * @param title the assignment's title, which only Blackboard's names have; otherwise empty
+     */
+    record Download(List<Upload> uploads, List<Item> otherEntries, List<String> remarks, String title) {}
 
     private Downloads(List<Item> entries) {
         this.entries = entries;
@@ -66,7 +65,7 @@ final class Downloads {
         }
         if (mostNamesMatch(GRADESCOPE)) {
             return entries.stream()
-                    .filter(item -> item.name().equals(METADATA))
+                    .filter(item -> item.name().equals(GradescopeExport.FILE))
                     .findFirst()
                     .flatMap(file -> download(GRADESCOPE, gradescopeUploads(file)));
         }
@@ -101,9 +100,10 @@ final class Downloads {
                 uploads,
                 entries.stream()
                         .filter(item -> !pattern.matcher(item.name()).matches()
-                                && !item.name().equals(METADATA))
+                                && !item.name().equals(GradescopeExport.FILE))
                         .toList(),
-                remarks));
+                remarks,
+                title));
     }
 
     /** Uses the name as the key, as Moodle's number differs in each assignment. Only anonymous or duplicate names get the number. */
@@ -159,57 +159,54 @@ final class Downloads {
         return uploads;
     }
 
-    /** The names are TITLE_USER_attempt_TIME_FILE. Each attempt also has a receipt, a text file with the user's full name. */
     private List<Upload> blackboardUploads() {
         Map<String, TreeMap<String, List<Item>>> attempts = new TreeMap<>();
         Map<Item, Matcher> names = matching(BLACKBOARD);
         names.forEach((item, name) -> attempts.computeIfAbsent(name.group(1), any -> new TreeMap<>())
                 .computeIfAbsent(name.group(2), any -> new ArrayList<>())
                 .add(item));
+        Function<Item, Optional<String>> originalName = item ->
+                Optional.ofNullable(Objects.requireNonNull(names.get(item)).group(3));
+        Function<List<Item>, Optional<BlackboardReceipt>> receiptIn = items -> items.stream()
+                .filter(item -> originalName.apply(item).isEmpty())
+                .findFirst()
+                .flatMap(BlackboardReceipt::read);
+
         List<Upload> uploads = new ArrayList<>();
         attempts.forEach((prefix, byTime) -> {
-            List<Item> latest = byTime.lastEntry().getValue();
-            Function<Item, Optional<String>> originalName = item ->
-                    Optional.ofNullable(Objects.requireNonNull(names.get(item)).group(3));
-            Identity identity = latest.stream()
-                    .filter(item -> originalName.apply(item).isEmpty())
-                    .flatMap(receipt -> fromReceipt(receipt, prefix).stream())
-                    .findFirst()
+            Identity identity = receiptIn
+                    .apply(byTime.lastEntry().getValue())
+                    .flatMap(receipt -> receipt.author(prefix))
                     .orElseGet(() -> {
                         String user = withoutTitle(prefix, attempts.keySet());
                         return new Identity(user, Site.BLACKBOARD, "", user);
                     });
+            title = prefix.substring(
+                    0, Math.max(0, prefix.length() - identity.login().length() - 1));
             if (byTime.size() > 1) {
-                remarks.add("%s has %d attempts; the last one is graded.".formatted(identity.name(), byTime.size()));
+                remarks.add(Texts.of(
+                        "{0} has {1} attempts. Each exercise counts from the last attempt that has it.",
+                        identity.name(), byTime.size()));
             }
-            byTime.forEach((time, items) -> items.forEach(item -> uploads.add(new Upload(
-                    identity,
-                    identity.login(),
-                    item.name(),
-                    new RenamedItem(originalName.apply(item).orElse("receipt"), item),
-                    new SiteUpload(
-                            identity.login() + " " + time, Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT)),
-                    !time.equals(byTime.lastKey())))));
+            byTime.forEach((time, items) -> {
+                Optional<BlackboardReceipt> receipt = receiptIn.apply(items);
+                SiteUpload attempt = new SiteUpload(
+                        identity.login() + " " + time,
+                        Arrival.parse(time, "uuuu-MM-dd-HH-mm-ss", Locale.ROOT)
+                                .inZone(receipt.flatMap(BlackboardReceipt::zone)));
+                for (Item item : items) {
+                    Item file = originalName
+                            .apply(item)
+                            .<Item>map(name -> new RenamedItem(name, item))
+                            .or(() -> receipt.flatMap(BlackboardReceipt::typedText))
+                            // A receipt that cannot be read may have typed text, so it counts as an unread answer.
+                            .orElse(new RenamedItem(receipt.isPresent() ? "receipt" : "receipt.html", item));
+                    uploads.add(new Upload(
+                            identity, identity.login(), item.name(), file, attempt, !time.equals(byTime.lastKey())));
+                }
+            });
         });
         return uploads;
-    }
-
-    /** Parses a Blackboard receipt, whose first line is "Name: Ana Example (aexample)", with the label in the site's language. */
-    private static Optional<Identity> fromReceipt(Item receipt, String prefix) {
-        try {
-            String first = SavedText.decode(receipt.bytes(SubmittedText.MAX_BYTES))
-                    .lines()
-                    .findFirst()
-                    .orElse("")
-                    .strip();
-            Matcher line = Pattern.compile("[^:：]{1,40}[:：]\\s*(.{1,200}) \\(([^()]{1,100})\\)")
-                    .matcher(first);
-            return line.matches() && prefix.endsWith("_" + line.group(2))
-                    ? Optional.of(new Identity(line.group(1), Site.BLACKBOARD, "", line.group(2)))
-                    : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
     }
 
     /** Extracts USER from TITLE_USER. Both may contain underscores, so the title is found as the common prefix of all names. */
@@ -227,35 +224,10 @@ final class Downloads {
 
     /** A group's submission counts for each of its members. */
     private List<Upload> gradescopeUploads(Item metadata) {
-        Map<Object, Object> submissions = new HashMap<>();
-        try {
-            LoadSettings settings = LoadSettings.builder()
-                    .setCodePointLimit(MAX_METADATA_BYTES)
-                    .setMaxAliasesForCollections(100_000)
-                    .build();
-            // Some downloads have a line of three dots after a submission. In YAML that ends the document, although
-            // more submissions follow.
-            String text = SavedText.decode(metadata.bytes(MAX_METADATA_BYTES)).replaceAll("(?m)^\\.\\.\\.\\h*$", "");
-            for (Object document : new Load(settings).loadAllFromString(text)) {
-                if (document instanceof Map<?, ?> read) {
-                    submissions.putAll(read);
-                }
-            }
-        } catch (IOException | YamlEngineException e) {
-            remarks.add(METADATA + " cannot be read, so learners are named after their folders. Download it again.");
-        }
+        GradescopeExport export = GradescopeExport.read(metadata);
         List<Upload> uploads = new ArrayList<>();
         for (Item folder : matching(GRADESCOPE).keySet()) {
-            List<Identity> members = new ArrayList<>();
-            if (submissions.get(folder.name()) instanceof Map<?, ?> submission
-                    && submission.get(":submitters") instanceof List<?> submitters) {
-                for (Object each : submitters) {
-                    if (each instanceof Map<?, ?> member) {
-                        members.add(new Identity(
-                                text(member, ":name"), Site.GRADESCOPE, text(member, ":sid"), text(member, ":email")));
-                    }
-                }
-            }
+            List<Identity> members = new ArrayList<>(export.authors(folder.name()));
             if (members.isEmpty()) {
                 members.add(new Identity(folder.name(), Site.GRADESCOPE, "", ""));
             }
@@ -269,23 +241,11 @@ final class Downloads {
                         key,
                         members.size() == 1 ? folder.name() : key,
                         folder,
-                        new SiteUpload(folder.name(), createdAt(submissions.get(folder.name()))),
+                        new SiteUpload(folder.name(), export.time(folder.name())),
                         false));
             }
         }
         return uploads;
-    }
-
-    private static Arrival createdAt(@Nullable Object submission) {
-        return submission instanceof Map<?, ?> fields
-                ? Arrival.parse(
-                        text(fields, ":created_at").replaceFirst("\\.\\d+", ""), "uuuu-MM-dd HH:mm:ss XXX", Locale.ROOT)
-                : Arrival.UNKNOWN;
-    }
-
-    private static String text(Map<?, ?> member, String field) {
-        Object value = member.get(field);
-        return value instanceof String || value instanceof Number ? value.toString() : "";
     }
 
     /** Whether Quorumbook's first release, which made a key from an upload's file name, could have given this key to this learner. */

@@ -40,9 +40,13 @@ public record Intakes(List<Intake> learners, List<String> remarks, Map<Path, Str
         return new SubmissionFinder(exercises, knownExercises, knownLearners).open(submissions, false);
     }
 
-    /** Whether the path is a course site's download, as a folder or an archive. */
-    public static boolean isDownload(Path path) {
-        return SubmissionFinder.isDownload(path);
+    /**
+     * Empty unless the path is a course site's download, as a folder or an archive. The title is an empty text if the site gives none.
+     *
+     * @throws IllegalArgumentException for a zip that cannot be opened, since it is not known whether it is a class's or a learner's
+     */
+    public static Optional<String> downloadTitle(Path path) {
+        return SubmissionFinder.downloadTitle(path);
     }
 
     /** Like {@link #of}, but treats each path as one submission, whatever it contains. */

@@ -10,7 +10,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 import quorumbook.repl.attempt.Submission;
 
-/** Reads the answers that a learner has pasted into the editor of Moodle or Canvas, which export them as a web page. */
+/** Reads the answers that a learner has pasted into the editor of a course site, which exports them as a web page. */
 final class OnlineText {
     private OnlineText() {}
 
@@ -42,6 +42,11 @@ final class OnlineText {
                 .filter(any -> program.contains("{"))
                 .ifPresent(first -> answers.put(first, program + answers.get(first)));
         return answers;
+    }
+
+    /** Every answer has a path, a command of ours or Java in it. */
+    static boolean mayHaveCode(String html) {
+        return text(html).matches("(?s).*[/{;$].*");
     }
 
     private static String text(String html) {

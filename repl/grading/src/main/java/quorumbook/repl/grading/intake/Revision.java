@@ -1,6 +1,5 @@
 package quorumbook.repl.grading.intake;
 
-import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,7 @@ public record Revision(String exercise, SubmittedAnswer.Text text, Arrival arriv
 
     /** Decodes a classroom's file like any other submission, so that it gives the same text. Empty if it is not an answer. */
     public static Optional<Revision> of(String exercise, byte[] file, Arrival arrival) {
-        List<Item> items = new ArrayList<>();
-        Tar.visit(exercise + ".jsh", Item.Kind.FILE, new ByteArrayInputStream(file), (path, item) -> items.add(item));
+        List<Item> items = List.of(new MemoryItem(exercise + ".jsh", file));
         List<String> exercises = List.of(exercise);
         return new AnswerChooser(Inventory.of(items, exercises, exercises), exercises)
                                 .answers()

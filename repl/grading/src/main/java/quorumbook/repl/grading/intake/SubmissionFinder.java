@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.file.Sha256;
 
 /** Finds the learners in the paths that {@code grade} was given, and reads each learner's submission. */
@@ -94,22 +95,35 @@ final class SubmissionFinder {
                         last.stream().map(Upload::siteUpload).toList(),
                         Comparator.comparing((SiteUpload each) -> each.id().length())
                                 .thenComparing(SiteUpload::id)));
-        return last.equals(all)
-                ? latest
-                : latest.with(
-                        latest.identity(), Revision.in(all, some -> some.equals(last) ? latest : open.apply(some)));
+        if (last.equals(all)) {
+            return latest;
+        }
+        List<Revision> revisions = Revision.in(all, some -> some.equals(last) ? latest : open.apply(some));
+        // The remark that the last attempt has no answer would be false for the learner's work as a whole.
+        List<String> remarksOfWork =
+                latest.exercises().isEmpty() && !revisions.isEmpty() ? List.of() : latest.remarks();
+        return new Intake(key, latest.identity(), latest.exercises(), remarksOfWork, revisions, latest.upload());
     }
 
-    static boolean isDownload(Path path) {
+    static Optional<String> downloadTitle(Path path) {
         DiskItem given = realItem(path);
+        boolean isZip = given.kind() == Item.Kind.FILE && Archives.isZip(given.name());
+        if (!isZip && given.kind() != Item.Kind.FOLDER) {
+            return Optional.empty();
+        }
         try {
-            boolean isZip = given.kind() == Item.Kind.FILE && Archives.isZip(given.name());
-            return (isZip || given.kind() == Item.Kind.FOLDER)
-                    && Downloads.in(visible(unwrapped(
-                                    isZip ? Zip.open(given.bytes(Zip.MAX_BYTES)).root() : given)))
-                            .isPresent();
+            return Downloads.in(visible(unwrapped(
+                            isZip ? Zip.open(given.bytes(Zip.MAX_BYTES)).root() : given)))
+                    .map(Downloads.Download::title);
         } catch (IOException e) {
-            return false; // the error is reported when the path is opened as a submission
+            if (!isZip) {
+                return Optional.empty(); // the error is reported when the path is opened as a submission
+            }
+            throw new IllegalArgumentException(
+                    Message.of(
+                            "{0} cannot be opened. {1} If it has a class's work, unpack it, and give the folder. If it is one learner's, add --one.",
+                            path, String.valueOf(e.getMessage())),
+                    e);
         }
     }
 

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.intake;
 
+import java.util.Map;
 import quorumbook.repl.file.Sha256;
 
 /** The content of one learner's submission for one exercise: a text, or the reason why there is none. */
@@ -11,10 +12,11 @@ public sealed interface SubmittedAnswer {
      * A text to be judged, with normalised line endings.
      *
      * @param sha256 the hash of the text in UTF-8, in hexadecimal digits
+     * @param rivals by their paths, the different texts that the submission has for this exercise, beginning with this one; empty if it has only one
      */
-    record Text(String text, String sha256) implements SubmittedAnswer {
-        static Text of(String text) {
-            return new Text(text, Sha256.of(text));
+    record Text(String text, String sha256, Map<String, Text> rivals) implements SubmittedAnswer {
+        public static Text of(String text) {
+            return new Text(text, Sha256.of(text), Map.of());
         }
 
         @Override

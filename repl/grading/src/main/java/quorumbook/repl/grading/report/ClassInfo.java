@@ -3,6 +3,8 @@ package quorumbook.repl.grading.report;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.rubric.Total;
 
 /**
@@ -16,6 +18,8 @@ import quorumbook.repl.grading.rubric.Total;
  * @param marks the reasons to read each submission, such as left-out code, by the id of its attempt
  * @param warnings for the top of the report
  * @param imports a sentence about each import of submissions
+ * @param questions the open ones
+ * @param details by the learner's key
  */
 public record ClassInfo(
         List<String> order,
@@ -25,7 +29,12 @@ public record ClassInfo(
         List<Total> assignments,
         Map<String, Set<SubmissionMark>> marks,
         List<String> warnings,
-        List<String> imports) {
+        List<String> imports,
+        List<Question> questions,
+        List<Questions.Answered> answers,
+        Map<String, Details> details) {
+    /** @param id such as an email address; may be empty */
+    public record Details(String id, List<String> teams) {}
 
     public ClassInfo(
             List<String> order,
@@ -34,7 +43,7 @@ public record ClassInfo(
             List<String> remarks,
             List<Total> assignments,
             Map<String, Set<SubmissionMark>> marks) {
-        this(order, assigned, names, remarks, assignments, marks, List.of(), List.of());
+        this(order, assigned, names, remarks, assignments, marks, List.of(), List.of(), List.of(), List.of(), Map.of());
     }
 
     public ClassInfo {
@@ -44,7 +53,7 @@ public record ClassInfo(
         remarks = List.copyOf(remarks);
     }
 
-    /** A copy for the page of one learner or group, without the other names, the remarks, the warnings and the imports. */
+    /** A copy for the page of one learner or group, without the other names, the remarks, the warnings, the imports and the questions. */
     public ClassInfo forOneLearner(String learner, String name) {
         return new ClassInfo(order, assigned, Map.of(learner, name), List.of(), assignments, marks);
     }

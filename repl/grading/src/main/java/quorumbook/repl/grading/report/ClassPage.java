@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.report.Gradebook.Exercise;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
@@ -37,9 +38,18 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
     /** Why some of a learner's points are undecided. One reason, such as an unreadable archive, can affect several exercises. */
     public record OpenCase(String learner, String reason, List<Exercise> exercises) {}
 
+    /** The open questions, in the groups that one answer can settle. */
+    public List<List<Question>> questionGroups() {
+        return Question.inGroups(gradebook.questions());
+    }
+
+    /** Leaves out the points that wait for an answer, because their questions are listed. */
     public List<OpenCase> openCases() {
         Map<List<String>, OpenCase> cases = new LinkedHashMap<>();
         for (Scored each : gradebook.undecidedResults()) {
+            if (!each.questions().isEmpty()) {
+                continue;
+            }
             AttemptResult result = each.result();
             String why = UntrustedText.cut(withTemplate(each.whyOpen()));
             String reason = result.again() ? Texts.of("{0} (second run)", why) : why;
@@ -89,9 +99,11 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
                 .toList();
     }
 
-    /** The results whose mark was given for a different submission, maximum or result. They come first in the review list. */
+    /** The results whose mark was given for a different submission or result. They come first in the review list. */
     public List<Scored> changed() {
-        return all().filter(each -> each.is(Adjustment.Flag.CHANGED)).toList();
+        return all().filter(each ->
+                        each.is(Adjustment.Flag.CHANGED) && each.questions().isEmpty())
+                .toList();
     }
 
     /** Whether the submission is on the review list. An up-to-date mark removes it, unless the points stay undecided. */
@@ -169,10 +181,13 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
         return texts.withTemplate(stored);
     }
 
-    /** The learner's name, followed by their key if another learner has the same name. */
+    /** The learner's name, followed by an id or their key if another learner has the same name. */
     public String name(String learner) {
         String name = UntrustedText.cut(gradebook.name(learner), 80);
-        return gradebook.hasNamesake(learner) ? name + " (" + UntrustedText.cut(learner, 80) + ")" : name;
+        String id = gradebook.details(learner).id();
+        return gradebook.hasNamesake(learner)
+                ? name + " (" + UntrustedText.cut(id.isEmpty() ? learner : id, 80) + ")"
+                : name;
     }
 
     public String link(String learner) {

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -73,7 +75,9 @@ public final class Gradebook {
                 });
         learnersWithName =
                 byLearner.keySet().stream().collect(Collectors.groupingBy(info::name, Collectors.counting()));
-        files = FileName.readable(byLearner.keySet(), info::name);
+        files = FileName.readable(
+                byLearner.keySet(),
+                key -> hasNamesake(key) ? name(key) + " " + details(key).id().replaceFirst("@.*", "") : name(key));
         exercises = exercisesById.values().stream()
                 .sorted(Comparator.comparing(Exercise::id, byOrder.thenComparing(Comparator.naturalOrder())))
                 .toList();
@@ -101,6 +105,18 @@ public final class Gradebook {
 
     public List<String> warnings() {
         return info.warnings();
+    }
+
+    public ClassInfo.Details details(String learner) {
+        return info.details().getOrDefault(learner, new ClassInfo.Details("", List.of()));
+    }
+
+    public List<Question> questions() {
+        return info.questions();
+    }
+
+    public List<Questions.Answered> answers() {
+        return info.answers();
     }
 
     public List<String> imports() {

@@ -36,6 +36,14 @@ public record MarkingScreen(
                 page, groups, group, shown, judged, page.texts().read(judged.result()));
     }
 
+    /** The learner's id and teams, which tell namesakes apart. */
+    public String about() {
+        ClassInfo.Details details = page.gradebook().details(shown.result().learner());
+        return UntrustedText.cut(Stream.concat(Stream.of(details.id()), details.teams().stream())
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(" · ")));
+    }
+
     public Optional<ServedReport.Uncounted> uncounted() {
         return page.served().orElseThrow().uncounted().apply(shown.result());
     }
@@ -87,9 +95,12 @@ public record MarkingScreen(
 
     /**
      * The learners who are preselected for a group's mark: the unmarked members that were on the review list. If no member was on that
-     * list, all unmarked members.
+     * list, all unmarked members. If the form shows a saved mark, it is only that mark's learner.
      */
     public Set<String> selected() {
+        if (shown.isMarked()) {
+            return Set.of(shown.result().learner());
+        }
         List<Scored> listed =
                 group.members().stream().filter(this::wasOnReviewList).toList();
         return (listed.isEmpty() ? group.members() : listed)

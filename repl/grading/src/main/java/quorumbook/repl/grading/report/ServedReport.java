@@ -14,8 +14,8 @@ import quorumbook.repl.grading.term.MarkedWork;
  * @param problem why the files in the grades folder lack the current marks
  * @param hasLostMarks whether another program has reverted marks that were saved in the page
  * @param toAccept identifies the data that has disappeared since the last run, if any, so that the teacher can accept its loss
- * @param toRescale the exercises whose marks were given for a different maximum
- * @param downloads the names of the formats that can be downloaded
+ * @param downloads the names of the files and formats to offer first
+ * @param otherDownloads the files of the other assignments
  * @param notes advice for the teacher to read before importing a gradebook into a course site
  */
 public record ServedReport(
@@ -27,8 +27,8 @@ public record ServedReport(
         boolean hasLostMarks,
         Optional<String> toAccept,
         Optional<Undo> undo,
-        List<String> toRescale,
         List<String> downloads,
+        List<String> otherDownloads,
         List<String> notes) {
     /** Work that does not count, with its points before the late rule and the name of its import. */
     public record Uncounted(Scored scored, String source) {}

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import quorumbook.repl.grading.intake.Identity;
 
@@ -20,16 +19,9 @@ import quorumbook.repl.grading.intake.Identity;
  * @param matched by the learner's key; a student has several keys if they handed in through several channels
  * @param unmatched by the learner's key, the students to whom the submission could belong; an empty list if it matches no student
  * @param departedKeys the keys of learners who were only on an earlier roster; they are in neither map
- * @param keysOfChangedRows the keys that matched a row which the roster no longer has
  */
 public record Matching(
-        Roster roster,
-        Map<String, Student> matched,
-        Map<String, List<Student>> unmatched,
-        List<String> departedKeys,
-        Set<String> keysOfChangedRows) {
-
-    private static final String PREFIX = "--roster: ";
+        Roster roster, Map<String, Student> matched, Map<String, List<Student>> unmatched, List<String> departedKeys) {
 
     private static final int MAX_NAMES = 20;
 
@@ -41,10 +33,14 @@ public record Matching(
     /** @param learners by their keys */
     public static Matching of(Roster roster, Map<String, Identity> learners) {
         StudentLookup lookup = new StudentLookup(roster);
+        Map<String, Student> clones = lookup.ownersOfClones(learners.keySet());
         Map<String, StudentLookup.Candidates> candidatesByKey = new HashMap<>();
         Map<StudentOnSite, Integer> matchCounts = new HashMap<>();
         learners.forEach((key, identity) -> {
             StudentLookup.Candidates candidates = lookup.candidates(key, identity);
+            if (candidates.students().isEmpty() && identity.site() == Identity.Site.NONE && clones.containsKey(key)) {
+                candidates = new StudentLookup.Candidates(List.of(clones.get(key)), StudentLookup.MatchedBy.ID);
+            }
             candidatesByKey.put(key, candidates);
             if (candidates.students().size() == 1) {
                 matchCounts.merge(new StudentOnSite(candidates.students().get(0), identity.site()), 1, Integer::sum);
@@ -65,7 +61,7 @@ public record Matching(
                 unmatched.put(key, students);
             }
         });
-        return new Matching(roster, matched, unmatched, List.of(), Set.of());
+        return new Matching(roster, matched, unmatched, List.of());
     }
 
     private record StudentOnSite(Student student, Identity.Site site) {}
@@ -85,56 +81,24 @@ public record Matching(
                 .toList();
     }
 
-    /** Each submission that is not matched, and what to do about it. */
-    public List<String> problems() {
-        List<String> remarks = new ArrayList<>();
-        unmatched.forEach((key, students) -> remarks.add(PREFIX + key + " " + explanation(key, students)));
-        if (!unmatched.isEmpty()) {
-            remarks.add(
-                    PREFIX + "To match a submission, add a column 'Quorumbook' to the roster, and write "
-                            + unmatched.keySet().iterator().next()
-                            + ", for example, into the student's row. List all of a student's submissions there, with spaces between them.");
-        }
-        return remarks;
-    }
-
-    /** The problems, followed by the students who have left the course or have no submission. */
+    /** Names the students who have left the course or have no submission. */
     public List<String> remarks() {
-        List<String> remarks = new ArrayList<>(problems());
+        List<String> remarks = new ArrayList<>();
         if (!departedKeys.isEmpty()) {
-            remarks.add(PREFIX
-                    + "These learners are no longer on the roster, so the files for course sites leave them out: "
+            remarks.add("These learners are no longer on the roster, so the files for course sites leave them out: "
                     + String.join(", ", departedKeys) + ".");
         }
         List<Student> absent = absent();
         if (!absent.isEmpty()) {
             String names = absent.stream().limit(MAX_NAMES).map(Student::label).collect(Collectors.joining("; "));
             String more = absent.size() > MAX_NAMES ? "; and " + (absent.size() - MAX_NAMES) + " more" : "";
-            remarks.add(PREFIX + "No submission was found for " + absent.size() + " of "
+            remarks.add("No submission was found for " + absent.size() + " of "
                     + roster.students().size() + " students: " + names + more + ".");
         }
         return remarks;
     }
 
-    private String explanation(String key, List<Student> students) {
-        String names = students.stream().map(Matching::described).collect(Collectors.joining(" or "));
-        if (students.size() != 1) {
-            return students.isEmpty() ? "matches no student." : "could be %s.".formatted(names);
-        }
-        Set<String> keys = new TreeSet<>(students.get(0).keys());
-        matched.keySet().stream()
-                .filter(each -> students.contains(matched.get(each)))
-                .forEach(keys::add);
-        unmatched.keySet().stream()
-                .filter(each -> students.equals(unmatched.get(each)))
-                .forEach(keys::add);
-        String template = keysOfChangedRows.contains(key)
-                ? "belonged to a row of the roster that has changed. If that student is now %s, write '%s' into their cell of the column 'Quorumbook'."
-                : "has the name of %s, but another submission fits that student too. If all are theirs, merge them in the classroom, or write '%s' into their cell of the column 'Quorumbook'.";
-        return template.formatted(names, String.join(" ", keys));
-    }
-
-    private static String described(Student student) {
+    static String described(Student student) {
         return student.label() + " (line " + student.line() + ")";
     }
 }

@@ -1,7 +1,6 @@
 package quorumbook.repl.grading.roster;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,9 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 
 /**
  * Merges the students of the teacher's roster and of Moodle's grading worksheets into one list. Moodle renumbers participants for each
@@ -30,15 +32,14 @@ public final class Participants {
     /** Each participant's ids, including those in older worksheets, because an email address may have changed. */
     private final Map<String, Set<String>> idsOfParticipant = new HashMap<>();
 
-    private final Set<String> possiblyDuplicatedNames = new TreeSet<>();
+    private final Map<String, List<Question>> questionsByName = new HashMap<>();
+    private final Questions questions;
     private final Optional<Roster> roster;
 
-    /**
-     * @param worksheets the newest first
-     * @param replaced the older worksheets that newer downloads have replaced
-     */
-    public Participants(Optional<Roster> teacherRoster, List<Roster> worksheets, List<Roster> replaced) {
-        Stream.concat(worksheets.stream(), replaced.stream())
+    /** @param worksheets the newest first */
+    public Participants(Optional<Roster> teacherRoster, List<Roster> worksheets, Questions questions) {
+        this.questions = questions;
+        worksheets.stream()
                 .flatMap(each -> each.students().stream())
                 .forEach(row -> ids(row).forEach(idsOfParticipant.computeIfAbsent(
                         row.participant(), any -> new LinkedHashSet<>())::add));
@@ -84,8 +85,17 @@ public final class Participants {
         Set<Integer> indices = indicesWithName(row.name());
         Optional<Integer> only = indices.stream().findFirst().filter(any -> indices.size() == 1);
         if (only.isPresent() && differInAnId(row, students.get(only.get()))) {
-            possiblyDuplicatedNames.add(row.name());
-            return Optional.empty();
+            Fact<String> who = questions.ask(Question.about("namesake")
+                    .of(row.name())
+                    .basis(Stream.concat(ids(row), ids(students.get(only.get())))
+                            .sorted()
+                            .toList())
+                    .choice("one", Message.of("It is one student."))
+                    .choice("two", Message.of("They are two students."))
+                    .text(Message.of(
+                            "{0} has two rows with different addresses or ids. Is that one student?", row.name())));
+            questionsByName.put(Spelling.letters(row.name()), who.questions());
+            return only.filter(any -> who.is("one"));
         }
         return only;
     }
@@ -131,9 +141,13 @@ public final class Participants {
         return Optional.ofNullable(byParticipant.get(participant)).map(students::get);
     }
 
-    /** The names for which one student may have become two rows: the rows' ids differ, but no single file has both rows. */
-    public Set<String> possiblyDuplicatedNames() {
-        return Collections.unmodifiableSet(possiblyDuplicatedNames);
+    /** Whether a student of this name has become two rows: the rows' ids differ, but no single file has both rows. */
+    public List<Question> questionsAbout(Student student) {
+        return questionsByName.isEmpty()
+                ? List.of()
+                : Spelling.rotations(student.name()).stream()
+                        .flatMap(name -> questionsByName.getOrDefault(name, List.of()).stream())
+                        .toList();
     }
 
     public boolean isAmbiguous(String name) {

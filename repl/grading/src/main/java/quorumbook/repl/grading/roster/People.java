@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 
@@ -27,14 +29,21 @@ public final class People {
     private final Optional<StudentLookup> lookup;
     private final Learners learners;
 
-    private People(Learners learners, Optional<Matching> matching) {
+    private final Map<String, Question> openOwners;
+
+    private People(Learners learners, Optional<Owners> owners) {
         this.learners = learners;
-        this.matching = matching;
+        this.matching = owners.map(Owners::matching);
+        this.openOwners = owners.map(Owners::open).orElse(Map.of());
         this.lookup = matching.map(each -> new StudentLookup(each.roster()));
     }
 
     /** Applies the teacher's merges and removals to these keys, and matches the rest with the roster. */
     public static People of(Learners learners, Collection<String> keys, Optional<Roster> roster) {
+        return of(learners, keys, roster, Questions.withoutAnswers());
+    }
+
+    public static People of(Learners learners, Collection<String> keys, Optional<Roster> roster, Questions questions) {
         Map<String, List<String>> sources = new TreeMap<>();
         for (String key : new TreeSet<>(keys)) {
             learners.row(key)
@@ -46,7 +55,8 @@ public final class People {
         People people = new People(
                 learners,
                 roster.map(students -> Matching.of(students, identities))
-                        .map(new RosterHistory(learners.students())::apply));
+                        .map(new RosterHistory(learners.students())::apply)
+                        .map(found -> new Owners(found, questions)));
         people.matching.ifPresent(found -> people.addStudents(found, sources));
         sources.forEach((key, ownKeys) -> {
             if (!people.byKey.containsKey(ownKeys.get(0))) {
@@ -116,8 +126,18 @@ public final class People {
         return matching;
     }
 
+    /** For each unmatched submission, by its key, the question whose work it is. */
+    public Map<String, Question> openOwners() {
+        return openOwners;
+    }
+
     public Optional<Person> of(Student student) {
         return Optional.ofNullable(byStudent.get(student));
+    }
+
+    /** The name of the person whose submission has that key, or else the key. */
+    public String nameOf(String key) {
+        return owner(key).map(Person::name).orElse(key);
     }
 
     /** The person whose submission has that key. */

@@ -2,6 +2,7 @@ package quorumbook.repl.grading.roster;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
@@ -19,6 +20,16 @@ public record Person(String key, Identity identity, Optional<Student> student, L
         return student.map(Student::name)
                 .filter(name -> !name.isEmpty())
                 .orElse(identity.name().isEmpty() ? key : identity.name());
+    }
+
+    /** An id that the teacher knows, such as an email address; empty if there is none. */
+    public String id() {
+        return Stream.concat(
+                        student.stream().flatMap(each -> Stream.of(each.email(), each.login(), each.number())),
+                        Stream.of(identity.login()))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** Whether the teacher has written this submission's key into the student's row of the roster. */

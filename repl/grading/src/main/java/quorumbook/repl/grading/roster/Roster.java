@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.repl.grading.intake.Identity;
 
 /**
@@ -41,12 +42,19 @@ public record Roster(
         return students.stream().anyMatch(each -> !each.participant().isEmpty());
     }
 
-    /** The headings in {@link #pointsPossible} with this title. Ignores case, punctuation, and the assignment id that Canvas appends. */
+    /**
+     * The headings in {@link #pointsPossible} with this title, or else with this title and a subtitle, as in "Week 1: The tree". Ignores
+     * case, punctuation, and the assignment id that Canvas appends.
+     */
     public List<String> canvasAssignments(String title) {
-        return pointsPossible.keySet().stream()
-                .filter(heading -> Spelling.letters(heading.replaceFirst("\\(\\d+\\)$", ""))
-                        .equals(Spelling.letters(title)))
-                .toList();
+        return Stream.of("\\(\\d+\\)$", "(?s)([:：(（]| [-–—] ).*")
+                .map(ending -> pointsPossible.keySet().stream()
+                        .filter(heading ->
+                                Spelling.parts(heading.replaceFirst(ending, "")).equals(Spelling.parts(title)))
+                        .toList())
+                .filter(headings -> !headings.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     public Set<String> participants() {
@@ -58,7 +66,7 @@ public record Roster(
         return isMoodleWorksheet() && headings.containsKey(Column.GROUP);
     }
 
-    /** Returns a function from the identity in a Moodle upload to the students on this worksheet who submitted it. */
+    /** Returns a function from the identity in a Moodle upload to the students on this worksheet who may have submitted it. */
     public Function<Identity, List<Student>> authors() {
         boolean byGroup = hasGroups();
         Map<String, List<Student>> rows =

@@ -126,8 +126,11 @@ final class RosterFile {
         if (STAFF.contains(Spelling.letters(student.cell(Column.ROLE)))) {
             return Optional.of("staff is left out");
         }
-        // Two rows with the same name and no id may be two students. Two equal rows with an id are the same student.
-        return hasId(student) && !seenRows.add(student.cells())
+        // Two rows with the same name and no id may be two students. Two rows with an id that differ only in the
+        // section are the same student.
+        Map<Column, String> cells = new HashMap<>(student.cells());
+        cells.remove(Column.SECTION);
+        return hasId(student) && !seenRows.add(cells)
                 ? Optional.of("a student who is listed again counts once")
                 : Optional.empty();
     }

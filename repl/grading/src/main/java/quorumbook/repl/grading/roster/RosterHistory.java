@@ -29,7 +29,7 @@ public record RosterHistory(Map<String, List<String>> students) {
                 .toList();
         Map<String, List<Student>> unmatched = new HashMap<>(current.unmatched());
         Set<String> departedKeys = new TreeSet<>();
-        Set<String> keysOfChangedRows = new TreeSet<>();
+
         students.forEach((former, keys) -> {
             for (String key : keys) {
                 if (unmatched.containsKey(key) && !onRoster.contains(former)) {
@@ -37,7 +37,7 @@ public record RosterHistory(Map<String, List<String>> students) {
                             .filter(each -> mayBeSame(former, digests(each)))
                             .toList();
                     unmatched.put(key, successors);
-                    keysOfChangedRows.add(key);
+
                     if (successors.isEmpty()) {
                         departedKeys.add(key);
                     }
@@ -45,8 +45,7 @@ public record RosterHistory(Map<String, List<String>> students) {
             }
         });
         unmatched.keySet().removeAll(departedKeys);
-        return new Matching(
-                current.roster(), current.matched(), unmatched, List.copyOf(departedKeys), keysOfChangedRows);
+        return new Matching(current.roster(), current.matched(), unmatched, List.copyOf(departedKeys));
     }
 
     /** The history to store for the next run. A new student is not stored while an unmatched submission may belong to that student. */

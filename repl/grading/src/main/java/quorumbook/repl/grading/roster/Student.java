@@ -80,20 +80,26 @@ public record Student(long line, String name, String canvasId, String participan
     /**
      * Whether the name on a Moodle upload may be this student's. The upload's number alone does not show that, because it may be a group's
      * id. One shared word is enough, as the student may have a new family name. One shared letter or Chinese character is not, as in
-     * "Team A" and "Ana A. Berg".
+     * "Team A" and "Ana A. Berg". An anonymous upload has a participant's number.
      */
     public boolean mayBeAuthorOf(Identity upload) {
         List<String> words = Spelling.parts(name);
-        boolean hasNoNameToCompare = upload.hidesName() || isAnonymous() || words.isEmpty();
+
         List<String> shared =
                 Spelling.parts(upload.name()).stream().filter(words::contains).toList();
-        boolean hasWholeName = shared.equals(words);
+        boolean hasWholeName = !words.isEmpty() && shared.equals(words);
         boolean sharesSeveralLetters = String.join("", shared).length() > 1;
-        return hasNoNameToCompare || hasWholeName || sharesSeveralLetters;
+        return upload.hidesName() || hasWholeName || sharesSeveralLetters;
+    }
+
+    /** Whether the name on an upload to Canvas is this student's. Canvas gives a group's upload the id of a member, and the group's name. */
+    public static boolean hasNameIn(String name, Identity upload) {
+        String letters = Spelling.letters(upload.name());
+        return Spelling.rotations(name).stream().anyMatch(each -> each.contains(letters) || letters.contains(each));
     }
 
     /** Whether this is the "Test Student" that Canvas adds for its student view. */
-    boolean isTestStudent() {
+    public boolean isTestStudent() {
         return !canvasId.isEmpty() && Spelling.rotations(name).contains("teststudent");
     }
 

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import quorumbook.repl.grading.intake.Identity;
 
@@ -82,6 +83,28 @@ final class StudentLookup {
     }
 
     /**
+     * Finds the students of repositories that are named {@code PREFIX-USERNAME}. A prefix counts if a user name follows it in several keys.
+     * The shortest prefix wins, because a user name may have hyphens.
+     */
+    Map<String, Student> ownersOfClones(Collection<String> keys) {
+        Map<String, Map<String, Student>> byPrefix = new TreeMap<>();
+        for (String key : keys) {
+            for (int end = key.indexOf('-'); end >= 0; end = key.indexOf('-', end + 1)) {
+                List<Student> students = byId(Field.ACCOUNT, key.substring(end + 1));
+                if (students.size() == 1) {
+                    byPrefix.computeIfAbsent(key.substring(0, end), any -> new HashMap<>())
+                            .put(key, students.get(0));
+                }
+            }
+        }
+        Map<String, Student> owners = new HashMap<>();
+        byPrefix.values().stream()
+                .filter(clones -> clones.size() > 1)
+                .forEach(clones -> clones.forEach(owners::putIfAbsent));
+        return owners;
+    }
+
+    /**
      * Searches a text such as {@code Berg_Mia_20230420_hw2} for a student number and a name. Returns the number's student if the two agree,
      * and all matches if they disagree. A name alone matches nobody, and a number alone matches only a student without a name.
      */
@@ -130,7 +153,8 @@ final class StudentLookup {
             case CANVAS -> byId(Field.CANVAS_ID, identity.id());
             case MOODLE ->
                 byId(Field.PARTICIPANT, identity.id()).stream()
-                        .filter(student -> student.mayBeAuthorOf(identity))
+                        .filter(student -> student.mayBeAuthorOf(identity)
+                                || student.label().equals(identity.name()))
                         .toList();
             case BLACKBOARD -> byId(Field.ACCOUNT, identity.login());
             case GRADESCOPE -> union(byId(Field.ACCOUNT, identity.login()), byId(Field.NUMBER, identity.id()));

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.facts.Question;
 
 /**
  * The flags, notes and comment that the late penalty and the teacher's marks add to a result. They are not stored in the receipt.
@@ -15,14 +16,21 @@ import quorumbook.labs.text.Texts;
  * @param comment the teacher's own words; may be empty
  * @param source the file and line of the teacher's mark, shown only to the teacher; empty if there is no mark
  * @param changes the notes that say what has changed since the mark was given; a subset of {@code notes}
+ * @param questions what the teacher has to answer before there are points; shown only to the teacher
  */
-public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, String source, List<Sentence> changes) {
-    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "", List.of());
+public record Adjustment(
+        Set<Flag> flags,
+        List<Sentence> notes,
+        String comment,
+        String source,
+        List<Sentence> changes,
+        List<Question> questions) {
+    public static final Adjustment NONE = new Adjustment(Set.of(), List.of(), "", "", List.of(), List.of());
 
     public enum Flag {
         LATE,
         OVERRIDDEN,
-        /** The submission, the maximum or the grader's points have changed since the mark was given. */
+        /** The submission or the grader's points have changed since the mark was given. */
         CHANGED
     }
 
@@ -37,11 +45,26 @@ public record Adjustment(Set<Flag> flags, List<Sentence> notes, String comment, 
                 Stream.concat(notes.stream(), Stream.of(note)).toList(),
                 comment,
                 source,
-                changes);
+                changes,
+                questions);
+    }
+
+    Adjustment with(List<Question> more) {
+        return new Adjustment(
+                flags,
+                notes,
+                comment,
+                source,
+                changes,
+                Stream.concat(questions.stream(), more.stream()).distinct().toList());
+    }
+
+    public Adjustment withoutTexts() {
+        return new Adjustment(flags, List.of(), "", source, List.of(), questions);
     }
 
     public Adjustment withMark(String text, String line, List<Sentence> changesSince) {
-        Adjustment marked = new Adjustment(flags, notes, text, line, changesSince);
+        Adjustment marked = new Adjustment(flags, notes, text, line, changesSince, questions);
         for (Sentence change : changesSince) {
             marked = marked.with(change, Flag.CHANGED);
         }

@@ -40,9 +40,16 @@ public record Points(
         return open.signum() > 0;
     }
 
-    /** True if the rubric's maximum was lowered to less than the points of the teacher's mark. */
-    public boolean exceedMaximum() {
-        return earned.compareTo(max) > 0;
+    Points opened() {
+        BigDecimal zero = BigDecimal.ZERO.setScale(2);
+        List<CheckPoints> entries = checks.stream()
+                .map(each -> new CheckPoints(each.id(), zero, each.max(), each.safety(), true))
+                .toList();
+        return new Points(zero, max, max, entries, entries, rest, Optional.empty());
+    }
+
+    Points withoutChecks() {
+        return new Points(BigDecimal.ZERO.setScale(2), max, max, List.of(), List.of(), max, Optional.empty());
     }
 
     /** Deducts a percentage. Each check loses points in proportion. */

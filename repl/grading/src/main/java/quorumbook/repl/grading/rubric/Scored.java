@@ -1,9 +1,12 @@
 package quorumbook.repl.grading.rubric;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -11,8 +14,39 @@ import quorumbook.repl.grading.result.Outcome;
 /** A result with its points and adjustments. This is the input of every report format. */
 public record Scored(AttemptResult result, Points points, Adjustment adjustment) {
 
+    public static final String WAITS_FOR_ANSWER =
+            Texts.of("The points are open until the teacher has answered a question about this hand-in.");
+
     public Scored with(Adjustment next) {
         return new Scored(result, points, next);
+    }
+
+    /** Makes all points open until these questions are answered. Missing work is then no longer known to be missing. */
+    public Scored openFor(List<Question> questions) {
+        if (questions.isEmpty()) {
+            return this;
+        }
+        return new Scored(
+                result.nothingHandedIn() ? withoutWork() : result, points.opened(), adjustment.with(questions));
+    }
+
+    /** Like {@link #openFor}, for work that may be somebody else's, so that the learner's page does not show it. */
+    public Scored withheldFor(List<Question> questions) {
+        return questions.isEmpty()
+                ? this
+                : new Scored(withoutWork(), points.withoutChecks(), Adjustment.NONE).openFor(questions);
+    }
+
+    private AttemptResult withoutWork() {
+        String attempt = UUID.nameUUIDFromBytes(
+                        (result.learner() + result.exercise() + WAITS_FOR_ANSWER).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        return result.withoutRun(result.learner(), attempt, 0, WAITS_FOR_ANSWER, AttemptResult.Blame.NOBODY);
+    }
+
+    /** The questions that keep the points open. There are none once the teacher has set the points. */
+    public List<Question> questions() {
+        return needsReview() ? adjustment.questions() : List.of();
     }
 
     public boolean is(Adjustment.Flag flag) {
@@ -41,6 +75,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
             return false;
         }
         return points.areOpen()
+                || !adjustment.questions().isEmpty()
                 || result.verdict() == Outcome.UNKNOWN
                 || result.verdict() == Outcome.SKIPPED && points.earned().signum() > 0;
     }
@@ -67,6 +102,7 @@ public record Scored(AttemptResult result, Points points, Adjustment adjustment)
     /** Why the points are not final, if they are not. */
     public String whyOpen() {
         return result.trouble()
+                .or(() -> questions().stream().findFirst().map(any -> WAITS_FOR_ANSWER))
                 .or(() -> result.checks().stream()
                         .filter(check -> check.verdict() == Outcome.UNKNOWN)
                         .findFirst()

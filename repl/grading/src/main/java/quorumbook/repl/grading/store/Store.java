@@ -3,6 +3,7 @@ package quorumbook.repl.grading.store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -116,9 +117,13 @@ public final class Store implements AutoCloseable {
 
     /** Writes or replaces a file that belongs to the whole run, and syncs it to the disk. */
     public void save(String name, String text) throws StoreException {
+        save(name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void save(String name, byte[] content) throws StoreException {
         try {
-            AtomicFiles.writeDurably(outputFolder.resolve(name), text);
-            AtomicFiles.syncFolder(outputFolder);
+            AtomicFiles.writeDurably(outputFolder.resolve(name), content);
+            AtomicFiles.syncFolder(Disk.folderOf(outputFolder.resolve(name)));
         } catch (IOException e) {
             throw new StoreException("Cannot write " + outputFolder.resolve(name) + " (" + Disk.describe(e) + ").", e);
         }

@@ -23,7 +23,7 @@ public record Assignment(
             return percent + (perDay ? "% per day" : "%");
         }
 
-        int percentAfter(long days) {
+        public int percentAfter(long days) {
             return (int) Math.min(100, percent * (perDay ? days : Math.min(1, days)));
         }
     }

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.term;
 
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Sentence;
 import quorumbook.repl.course.DueTime;
-import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.rubric.Adjustment;
@@ -47,13 +47,14 @@ public final class Deadlines {
                                     () -> deadlines.unmatchedExtensions.add(extension));
                 } catch (IllegalArgumentException e) {
                     problems.accept(String.valueOf(e.getMessage()));
+                    deadlines.unmatchedExtensions.add(extension);
                 }
             }
         }
         return deadlines;
     }
 
-    private void grant(Assignment.Extension extension, Person person, Assignment assignment) {
+    public void grant(Assignment.Extension extension, Person person, Assignment assignment) {
         students.put(extension, person);
         extend(person, assignment, extension.due());
     }
@@ -81,11 +82,7 @@ public final class Deadlines {
                 .toList();
     }
 
-    public boolean hasExtensionInTermFile(Person person, Assignment assignment) {
-        return assignment.extensions().stream().anyMatch(each -> person.equals(students.get(each)));
-    }
-
-    /** The extensions that match no student of this class. The term file may be shared by several sections of a course. */
+    /** The extensions that match no student of this class, or several. The term file may be shared by several sections of a course. */
     public List<Assignment.Extension> unmatchedExtensions() {
         return List.copyOf(unmatchedExtensions);
     }
@@ -98,44 +95,33 @@ public final class Deadlines {
         return extensions.getOrDefault(new ExtensionKey(learner, assignment.name()), assignment.due());
     }
 
-    /**
-     * The delay in days, rounded up, from the end of the minute in which the work was due. Work that a course site has flagged as late is
-     * one day late. Work with an unknown arrival time is not late.
-     */
-    public long daysLate(String learner, String exercise, Arrival arrival) {
-        if (arrival.kind() == Arrival.Kind.MARKED_LATE) {
-            return 1;
-        }
-        return term.findByExercise(exercise)
-                .flatMap(assignment -> {
-                    ZonedDateTime end = due(learner, assignment).plusMinutes(1);
-                    return arrival.in(assignment.due().getZone())
-                            .filter(time -> !time.isBefore(end))
-                            .map(time -> ChronoUnit.DAYS.between(end, time) + 1);
-                })
-                .orElse(0L);
+    /** The delay in days, rounded up, from the end of the minute in which the work was due. */
+    public long daysLate(String learner, Assignment assignment, Instant time) {
+        ZonedDateTime end = due(learner, assignment).plusMinutes(1);
+        ZonedDateTime arrival = time.atZone(assignment.due().getZone());
+        return arrival.isBefore(end) ? 0 : ChronoUnit.DAYS.between(end, arrival) + 1;
     }
 
-    /** Flags the result as late if the submission arrived late, and deducts points according to the late rule. */
-    public Scored apply(Arrival arrival, Scored scored) {
-        String learner = scored.result().learner();
-        long days = daysLate(learner, scored.result().exercise(), arrival);
-        Optional<Assignment> assignment = term.findByExercise(scored.result().exercise());
-        // Without an arrival time, it is unknown whether the work arrived within the extension.
-        boolean mayBeWithinExtension = arrival.kind() == Arrival.Kind.MARKED_LATE
-                && assignment
-                        .filter(each -> extensions.containsKey(new ExtensionKey(learner, each.name())))
-                        .isPresent();
-        if (days == 0 || mayBeWithinExtension) {
+    /** Flags the result as late if it is, and deducts points according to the late rule. */
+    public Scored apply(Delay delay, Scored scored) {
+        if (delay.days() == 0) {
             return scored;
         }
-        Optional<Sentence> times = assignment.flatMap(each -> arrival.in(
-                        each.due().getZone())
-                .map(time -> Sentence.of(
-                        "Late: handed in {0}, due {1}.", DueTime.format(time), DueTime.format(due(learner, each)))));
-        Adjustment late = scored.adjustment()
-                .with(times.orElse(Sentence.of("The course site marks this as late.")), Adjustment.Flag.LATE);
-        int percent = assignment.map(each -> each.late().percentAfter(days)).orElse(0);
+        Optional<Assignment> assignment = term.findByExercise(scored.result().exercise());
+        Sentence note = assignment
+                .flatMap(each -> delay.time()
+                        .map(time -> Sentence.of(
+                                "Late: handed in {0}, due {1}.",
+                                DueTime.format(time),
+                                DueTime.format(due(scored.result().learner(), each)))))
+                .orElse(
+                        delay.isStatedByTeacher()
+                                ? Sentence.of(
+                                        "The teacher has stated by how many days this is late: {0}.", delay.days())
+                                : Sentence.of("The course site marks this as late."));
+        Adjustment late = scored.adjustment().with(note, Adjustment.Flag.LATE);
+        int percent =
+                assignment.map(each -> each.late().percentAfter(delay.days())).orElse(0);
         return percent == 0
                 ? scored.with(late)
                 : new Scored(

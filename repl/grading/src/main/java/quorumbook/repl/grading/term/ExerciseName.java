@@ -4,9 +4,11 @@ import java.text.Normalizer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Resolves the name of an exercise in a teacher's file: {@code zookeeper/tree}, or {@code tree} if only one track has that name. */
-final class ExerciseName {
+public final class ExerciseName {
     private ExerciseName() {}
 
     /** @throws IllegalArgumentException if the name does not match exactly one exercise; the message begins with {@code where} */
@@ -17,6 +19,16 @@ final class ExerciseName {
                     .formatted(where, name, String.join(", ", found.isEmpty() ? knownExercises : found)));
         }
         return found.get(0);
+    }
+
+    /** The exercises in a list with commas; empty unless each name matches exactly one. */
+    public static Optional<List<String>> resolveAll(String names, Collection<String> knownExercises) {
+        List<List<String>> found = Stream.of(names.split(",", -1))
+                .map(each -> matches(each.strip(), knownExercises))
+                .toList();
+        return found.stream().allMatch(each -> each.size() == 1)
+                ? Optional.of(found.stream().map(each -> each.get(0)).distinct().toList())
+                : Optional.empty();
     }
 
     static List<String> matches(String name, Collection<String> knownExercises) {

@@ -24,7 +24,6 @@ final class MarkSnapshotStore {
     private final Map<String, PointsWhenMarked> points = new TreeMap<>();
     private final Map<String, String> learners = new TreeMap<>();
     private final Map<String, BigDecimal> maxima = new TreeMap<>();
-    private final Map<String, BigDecimal> assumedMaxima = new TreeMap<>();
     private boolean isUnsaved;
 
     /** The file's content. The optional components are missing in files of versions up to 1.9.0. */
@@ -32,8 +31,7 @@ final class MarkSnapshotStore {
             Map<String, List<String>> submissions,
             Optional<Map<String, PointsWhenMarked>> points,
             Optional<Map<String, String>> learners,
-            Optional<Map<String, BigDecimal>> maxima,
-            Optional<Map<String, BigDecimal>> assumedMaxima) {}
+            Optional<Map<String, BigDecimal>> maxima) {}
 
     record PointsWhenMarked(BigDecimal max, Optional<BigDecimal> byGrader) {}
 
@@ -44,7 +42,6 @@ final class MarkSnapshotStore {
             stored.points().ifPresent(snapshots.points::putAll);
             stored.learners().ifPresent(snapshots.learners::putAll);
             stored.maxima().ifPresent(snapshots.maxima::putAll);
-            stored.assumedMaxima().ifPresent(snapshots.assumedMaxima::putAll);
         });
         return snapshots;
     }
@@ -79,27 +76,14 @@ final class MarkSnapshotStore {
     }
 
     /**
-     * Records a manually written line. Its points are assumed to be out of the maximum that the last report showed. If the line has no
-     * points, or they exceed that maximum, the current maximum is used.
+     * Records a manually written line. It gets the maximum that the last report showed, so that the teacher is asked if that has just
+     * changed. If the line has no points, or they exceed that maximum, it gets the current one.
      */
     void addHandwritten(Line line, MarkedWorkSnapshot current) {
         BigDecimal reportedMax = maxima.getOrDefault(line.exercise(), current.max());
         boolean isWithinReportedMax =
                 line.points().filter(set -> set.compareTo(reportedMax) <= 0).isPresent();
-        boolean isMaximumAmbiguous = isWithinReportedMax && reportedMax.compareTo(current.max()) != 0;
-        if (isMaximumAmbiguous && !points.containsKey(line.digest())) {
-            assumedMaxima.put(line.digest(), reportedMax);
-        }
         add(line, isWithinReportedMax ? current.scaledTo(reportedMax) : current);
-    }
-
-    /** Whether the line first appeared just when the exercise's maximum changed, so its points may be meant for either maximum. */
-    boolean isMaximumAssumed(Line line) {
-        BigDecimal assumed = assumedMaxima.get(line.digest());
-        return assumed != null
-                && snapshot(line.digest())
-                        .filter(snapshot -> snapshot.max().compareTo(assumed) == 0)
-                        .isPresent();
     }
 
     void setReportedMaximum(String exercise, BigDecimal max) {
@@ -116,13 +100,7 @@ final class MarkSnapshotStore {
     void save(Store store) throws IOException {
         if (isUnsaved) {
             FILE.write(
-                    store,
-                    new Content(
-                            submissions,
-                            Optional.of(points),
-                            Optional.of(learners),
-                            Optional.of(maxima),
-                            Optional.of(assumedMaxima)));
+                    store, new Content(submissions, Optional.of(points), Optional.of(learners), Optional.of(maxima)));
             isUnsaved = false;
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.history.Sentence;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
@@ -15,8 +16,13 @@ import quorumbook.repl.grading.rubric.Scored;
  *
  * @param byGrader the version of the work that counts, with the grader's points after the late rule
  * @param latestResults the learner's latest result from each source of submissions, such as a workbook
+ * @param teacherPoints the points that the mark sets, out of today's maximum; empty if the grader's points apply
  */
-public record MarkedWork(Scored byGrader, List<AttemptResult> latestResults, Optional<Mark> mark) {
+public record MarkedWork(
+        Scored byGrader,
+        List<AttemptResult> latestResults,
+        Optional<Mark> mark,
+        Fact<Optional<BigDecimal>> teacherPoints) {
     MarkedWorkSnapshot snapshot() {
         return new MarkedWorkSnapshot(
                 latestResults.stream()
@@ -36,7 +42,11 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latestResults, Opt
 
     /** The points that the teacher has set, as text; empty if the teacher has not set points. */
     public String teacherPointsText() {
-        return mark.flatMap(Mark::points).map(Score::plain).orElse("");
+        return teacherPoints
+                .value()
+                .orElseGet(() -> mark.flatMap(Mark::points))
+                .map(Score::plain)
+                .orElse("");
     }
 
     public String quotedMark() {
@@ -57,37 +67,44 @@ public record MarkedWork(Scored byGrader, List<AttemptResult> latestResults, Opt
         MarkedWorkSnapshot now = snapshot();
         Optional<BigDecimal> confirmablePoints =
                 now.byGrader().filter(any -> !now.submissions().isEmpty());
-        Optional<BigDecimal> teacherPoints = OverridesFile.points(
+        Optional<BigDecimal> typed = OverridesFile.points(
                         points.strip(), byGrader.result().exercise(), now.max(), name)
                 .filter(number -> confirmablePoints.stream().noneMatch(each -> each.compareTo(number) == 0));
-        return new Mark(teacherPoints, OverridesFile.comment(comment.strip(), name), now);
+        return new Mark(typed, OverridesFile.comment(comment.strip(), name), now);
     }
 
-    /** The mark converted to the current maximum; empty unless it was given for another maximum. */
-    public Optional<Mark> rescaled() {
-        return mark.filter(old -> !old.basis().hasSameMaxAs(snapshot()))
-                .map(old -> new Mark(
-                        old.points()
-                                .map(each -> old.basis().scaled(each, snapshot().max())),
-                        old.comment(),
-                        old.basis().rescaledTo(snapshot())));
-    }
-
-    /** Applies the mark to the grader's score. {@code source} is the file and line of the mark. */
+    /**
+     * Applies the mark to the grader's score.
+     *
+     * @param source the file and line of the mark
+     */
     Scored scored(String source) {
         Mark given = mark.orElseThrow();
-        Adjustment adjustment = byGrader.adjustment()
-                .withMark(given.comment(), source, given.basis().changesTo(snapshot()));
-        return given.points()
-                .map(teacherPoints -> new Scored(
+        Adjustment adjustment = byGrader.adjustment().withMark(given.comment(), source, changes());
+        return teacherPoints
+                .value()
+                .flatMap(points -> points)
+                .map(points -> new Scored(
                         byGrader.result(),
-                        byGrader.points().setTo(teacherPoints),
-                        adjustment.with(note(teacherPoints), Adjustment.Flag.OVERRIDDEN)))
-                .orElse(byGrader.with(adjustment));
+                        byGrader.points().setTo(points),
+                        adjustment.with(note(points), Adjustment.Flag.OVERRIDDEN)))
+                .orElse(byGrader.with(adjustment).openFor(teacherPoints.questions()));
     }
 
-    private Sentence note(BigDecimal teacherPoints) {
-        String points = Score.plain(teacherPoints);
+    /** What has changed since the mark was given. Once the teacher has answered for a mark with points, nothing needs another look. */
+    private List<Sentence> changes() {
+        return mark.filter(given ->
+                        given.points().isEmpty() || teacherPoints.value().isEmpty())
+                .map(given -> changesSince(given.basis()))
+                .orElse(List.of());
+    }
+
+    List<Sentence> changesSince(MarkedWorkSnapshot basis) {
+        return basis.changesTo(snapshot(), byGrader.questions().isEmpty());
+    }
+
+    private Sentence note(BigDecimal set) {
+        String points = Score.plain(set);
         String earned = Score.plain(byGrader.points().earned());
         if (byGrader.needsReview()) {
             return Sentence.of("The teacher has set the points to {0}; they were open.", points);

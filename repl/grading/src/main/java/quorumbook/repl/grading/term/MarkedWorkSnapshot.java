@@ -18,17 +18,13 @@ public record MarkedWorkSnapshot(List<String> submissions, BigDecimal max, Optio
     /** The tolerance, in points, for comparing scores with different maxima. It is needed because each check's points are rounded. */
     private static final BigDecimal ROUNDING_TOLERANCE = new BigDecimal("0.05");
 
-    List<Sentence> changesTo(MarkedWorkSnapshot current) {
+    /** @param comparesPoints false while the grader's points wait for an answer, and so cannot be compared */
+    List<Sentence> changesTo(MarkedWorkSnapshot current, boolean comparesPoints) {
         List<Sentence> changes = new ArrayList<>();
         if (!submissions.containsAll(current.submissions)) {
             changes.add(Sentence.of("The submission has changed since the teacher looked at it."));
         }
-        if (!hasSameMaxAs(current)) {
-            changes.add(Sentence.of(
-                    "The maximum has changed from {0} to {1} points since the teacher marked this.",
-                    Score.plain(max), Score.plain(current.max)));
-        }
-        if (!hasSameFractionAs(current)) {
+        if (comparesPoints && !hasSameFractionAs(current)) {
             changes.add(Sentence.of(
                     "The grader's points have changed from {0} to {1} since the teacher marked this.",
                     pointsText(), current.pointsText()));
@@ -49,18 +45,11 @@ public record MarkedWorkSnapshot(List<String> submissions, BigDecimal max, Optio
         return difference.abs().compareTo(hasSameMaxAs(other) ? BigDecimal.ZERO : ROUNDING_TOLERANCE) <= 0;
     }
 
-    /** Converts this snapshot to the maximum points of {@code current}. Any other change is still reported by {@link #changesTo}. */
-    MarkedWorkSnapshot rescaledTo(MarkedWorkSnapshot current) {
-        return hasSameFractionAs(current)
-                ? new MarkedWorkSnapshot(submissions, current.max, current.byGrader)
-                : scaledTo(current.max);
-    }
-
     MarkedWorkSnapshot scaledTo(BigDecimal otherMax) {
         return new MarkedWorkSnapshot(submissions, otherMax, byGrader.map(each -> scaled(each, otherMax)));
     }
 
-    BigDecimal scaled(BigDecimal points, BigDecimal otherMax) {
+    private BigDecimal scaled(BigDecimal points, BigDecimal otherMax) {
         return Score.scaled(points, max, otherMax);
     }
 

@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Fact;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
@@ -113,11 +115,17 @@ public final class Overrides {
      * points and comment is a mark only if the marking page has saved it to confirm the grader's points, because teachers also prepare such
      * lines to fill in later.
      */
-    public MarkedWork work(Scored byGrader, List<AttemptResult> latest) {
-        MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty());
+    public MarkedWork work(Scored byGrader, List<AttemptResult> latest, Questions questions) {
+        MarkedWork unmarked = new MarkedWork(byGrader, latest, Optional.empty(), Fact.of(Optional.empty()));
         Optional<Line> line = line(unmarked);
         line.filter(each -> !each.isEmpty()).ifPresent(each -> snapshots.addHandwritten(each, unmarked.snapshot()));
-        return new MarkedWork(byGrader, latest, line.flatMap(this::mark));
+        return line.flatMap(this::mark)
+                .map(mark -> new MarkedWork(
+                        byGrader,
+                        latest,
+                        Optional.of(mark),
+                        new MarkQuestions(questions, line.get(), mark, unmarked).points()))
+                .orElse(unmarked);
     }
 
     public Scored apply(MarkedWork work) {
@@ -125,15 +133,6 @@ public final class Overrides {
                 .filter(any -> work.mark().isPresent())
                 .map(line -> work.scored(line.file().getFileName() + ":" + line.number()))
                 .orElse(work.byGrader());
-    }
-
-    /**
-     * Whether the mark may be converted to a new maximum. False for points in an assistant's file, which Quorumbook never writes, and for
-     * points that the teacher may already have converted manually.
-     */
-    public boolean mayRescale(MarkedWork work) {
-        return line(work).filter(line -> line.points().isPresent()).stream()
-                .allMatch(line -> line.file().endsWith(FILE) && !snapshots.isMaximumAssumed(line));
     }
 
     private Optional<Line> line(MarkedWork work) {

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.roster.People;
@@ -47,12 +48,14 @@ final class OverridesFile implements Layout<String> {
      *
      * @param digest identifies the line, even after the rows were sorted or a spreadsheet has reformatted the numbers
      * @param points empty if the grader's points apply
+     * @param decimals the digits with which the comment begins, if the comma before them may be a decimal comma; otherwise empty
      */
     record Line(
             Person person,
             String digest,
             String exercise,
             Optional<BigDecimal> points,
+            String decimals,
             String comment,
             Path file,
             long number) {
@@ -188,17 +191,17 @@ final class OverridesFile implements Layout<String> {
                 exercise,
                 number(pointsCell).map(Score::plain).orElse(""),
                 comment.replaceAll("\\s+", " ")));
-        // Use the maximum at the time of marking, so a mark stays valid and can be rescaled if the maximum drops.
+        // Use the maximum at the time of marking, so a mark stays valid if the maximum drops.
         BigDecimal max = snapshots
                 .snapshot(digest)
                 .map(MarkedWorkSnapshot::max)
                 .filter(any -> number(pointsCell).isPresent())
                 .orElse(maxOfExercise.apply(exercise));
         Optional<BigDecimal> points = points(pointsCell, exercise, max, where);
-        warnOfDecimalComma(table, row);
         return people.find(student, where)
                 .or(() -> findByFormerName(student, digest, where))
-                .map(person -> new Line(person, digest, exercise, points, comment, file, row.line()));
+                .map(person -> new Line(
+                        person, digest, exercise, points, possibleDecimals(table, row), comment, file, row.line()));
     }
 
     /** Finds the student of a line whose unknown name matched in an earlier run. The student was then renamed, or has left the class. */
@@ -216,18 +219,13 @@ final class OverridesFile implements Layout<String> {
         return person;
     }
 
-    /**
-     * Warns of a possible decimal comma. The line is not corrected, because the comma is ambiguous: "8,5 only the version" means 8.5
-     * points, but "8,2 checks failed" means 8 points.
-     */
-    private void warnOfDecimalComma(Table<String> table, Row row) {
+    /** The comma is ambiguous: "8,5 only the version" means 8.5 points, but "8,2 checks failed" means 8 points. */
+    private static String possibleDecimals(Table<String> table, Row row) {
         int index = table.columns().getOrDefault("points", 0);
         Matcher decimals = DECIMALS.matcher(row.cell(index + 1));
-        if (table.separator().equals(",") && row.cell(index).matches("\\d+") && decimals.lookingAt()) {
-            remarks.accept(Message.of(
-                    "{0}: the points are {1}, and the next cell begins with {2}. If you mean {1}.{2}, write that; otherwise write {1}.0.",
-                    table.where(row), row.cell(index), decimals.group()));
-        }
+        return table.separator().equals(",") && row.cell(index).matches("\\d+") && decimals.lookingAt()
+                ? decimals.group()
+                : "";
     }
 
     static Optional<BigDecimal> points(String cell, String exercise, BigDecimal max, String where) {
@@ -235,16 +233,17 @@ final class OverridesFile implements Layout<String> {
         if (points.isEmpty() && !cell.isEmpty()) {
             throw errorAt(
                     where,
-                    "'%s' cannot be the points of %s. Write a number from 0 to %s with at most two decimals."
-                            .formatted(cell, exercise, Score.plain(max)));
+                    Message.of(
+                            "'{0}' cannot be the points of {1}. Write a number from 0 to {2} with at most two decimals.",
+                            cell, exercise, Score.plain(max)));
         }
         return points;
     }
 
-    private static Optional<BigDecimal> number(String cell) {
+    static Optional<BigDecimal> number(String cell) {
         // A Chinese keyboard types full-width digits.
         return Optional.of(Normalizer.normalize(cell, Normalizer.Form.NFKC).replace(',', '.'))
-                .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,2})?([Ee][+-]\\d\\d?)?"))
+                .filter(text -> text.matches("(\\d{1,9}|\\d{0,9}\\.\\d{1,2})([Ee][+-]\\d\\d?)?"))
                 .map(BigDecimal::new)
                 .filter(number -> number.stripTrailingZeros().scale() <= 2)
                 .map(number -> number.setScale(2));
@@ -252,15 +251,16 @@ final class OverridesFile implements Layout<String> {
 
     static String comment(String cell, String where) {
         if (cell.matches("\\d{1,2}")) {
-            throw errorAt(where, "the comment is a number. Write the points with a decimal point, as in 7.5.");
+            throw errorAt(
+                    where, Message.of("the comment is a number. Write the points with a decimal point, as in 7.5."));
         }
         if (cell.length() > LONGEST_COMMENT) {
-            throw errorAt(where, "the comment has more than %d characters. Shorten it.".formatted(LONGEST_COMMENT));
+            throw errorAt(where, Message.of("the comment has more than {0} characters. Shorten it.", LONGEST_COMMENT));
         }
         return cell.lines().map(line -> line.replaceAll("\\s+", " ").strip()).collect(Collectors.joining("\n"));
     }
 
     private static IllegalArgumentException errorAt(String where, String why) {
-        return new IllegalArgumentException(where + ": " + why);
+        return new IllegalArgumentException(Texts.of("{0}: {1}", where, why));
     }
 }

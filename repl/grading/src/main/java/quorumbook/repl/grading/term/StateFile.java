@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.store.Store;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A JSON file of the grades folder that carries facts from one run to the next. */
@@ -19,16 +21,22 @@ public record StateFile<T>(String name, Class<T> type) {
 
     /** Reads the file; empty if it does not exist. Throws {@link IllegalArgumentException} if it exists but cannot be read. */
     public Optional<T> read(Path gradesFolder) {
+        return read(gradesFolder, tree -> {});
+    }
+
+    /** @param migration changes the content of an earlier release into today's */
+    public Optional<T> read(Path gradesFolder, Consumer<JsonNode> migration) {
         Path file = gradesFolder.resolve(name);
         try {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            T content = JSON.readValue(StoredFile.bytes(file), type);
-            if (content == null) {
+            JsonNode tree = JSON.readTree(StoredFile.bytes(file));
+            if (!tree.isObject()) {
                 throw new IOException("The file holds no object.");
             }
-            return Optional.of(content);
+            migration.accept(tree);
+            return Optional.of(JSON.treeToValue(tree, type));
         } catch (IOException | JacksonException e) {
             throw new IllegalArgumentException(
                     "Cannot read %s. Restore it from a backup, or grade all submissions into a new folder and copy overrides.csv there."

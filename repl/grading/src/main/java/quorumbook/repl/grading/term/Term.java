@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.lessons.LessonId;
 
 /**
  * The assignments of a school term, in the order of their due times. No exercise is in two assignments.
@@ -43,6 +44,32 @@ public record Term(List<Assignment> assignments, Optional<Path> rubric, List<Str
         return unmatchedExtensions.isEmpty()
                 ? remarks
                 : Stream.concat(remarks.stream(), Stream.of(remark)).toList();
+    }
+
+    public Optional<Assignment> named(String name) {
+        return assignments.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst();
+    }
+
+    /** The names of the assignments that these exercises make up, and of the other exercises, in the term's order. */
+    public List<String> namesOf(List<String> exercises) {
+        return exercises.stream()
+                .sorted(Comparator.comparing(
+                        id -> findByExercise(id).map(assignments::indexOf).orElse(Integer.MAX_VALUE)))
+                .map(id -> findByExercise(id)
+                        .filter(each -> exercises.containsAll(each.exercises()))
+                        .map(Assignment::name)
+                        .orElse(LessonId.of(id).name()))
+                .distinct()
+                .toList();
+    }
+
+    /** The name of the exercise's assignment, or else of the exercise. */
+    public String nameOf(String exercise) {
+        return findByExercise(exercise)
+                .map(Assignment::name)
+                .orElse(LessonId.of(exercise).name());
     }
 
     public Optional<Assignment> findByExercise(String exercise) {

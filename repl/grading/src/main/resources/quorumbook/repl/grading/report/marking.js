@@ -37,6 +37,7 @@ async function send(path, body, next = location.pathname + location.search, save
     statusLine.textContent = statusLine.dataset.textOffline ?? "";
   }
   statusLine.className = "problem";
+  statusLine.scrollIntoView({ block: "nearest" });
   isSending = false;
 }
 
@@ -74,6 +75,7 @@ function setUpForm() {
     warn("drafts", draftsElsewhere);
     find("#save-group span").textContent = String(selected().length);
     groupButton.disabled = selected().length === 0 || draftsElsewhere.length > 0;
+    find("#unsaved").hidden = points.value === points.defaultValue && comment.value === (form.dataset.comment ?? "");
     all.checked = selected().length === boxes.length;
   }
 
@@ -97,7 +99,12 @@ function setUpForm() {
   });
   onClick("save", button => save([own], button.value));
   onClick("remove", () => save([own], undefined, "remove"));
+  onClick("discard", () => {
+    sessionStorage.removeItem(draftKey(own));
+    location.reload();
+  });
   onClick("save-group", button => {
+    if (!own.checked && !confirm(`${button.dataset.question} ${selected().map(box => box.ariaLabel).join(", ")}`)) return;
     const leftOut = boxes.find(box => !box.checked && box.dataset.unread === "true");
     save(selected(), leftOut?.nextElementSibling?.getAttribute("href") ?? button.value);
   });
@@ -115,6 +122,14 @@ function setUpForm() {
   points.select();
 }
 
+/** @param {Element} question */
+function setUpQuestion(question) {
+  const input = question.querySelector("input");
+  const answer = (/** @type {string} */ value) => send("answer", JSON.stringify({ id: question.getAttribute("data-id"), value }));
+  for (const button of question.querySelectorAll("button")) button.addEventListener("click", () => answer(button.value || (input?.value ?? "")));
+  input?.addEventListener("keydown", event => event.key === "Enter" && !event.isComposing && answer(input.value));
+}
+
 statusLine.textContent = sessionStorage.getItem("status");
 sessionStorage.removeItem("status");
 onClick("undo", button => {
@@ -123,9 +138,7 @@ onClick("undo", button => {
 });
 onClick("accept", button => send("accept", button.value));
 onClick("restore", () => send("restore", ""));
-for (const button of document.querySelectorAll(".rescale")) {
-  button.addEventListener("click", () => send("rescale", button.getAttribute("value") ?? ""));
-}
+for (const question of document.querySelectorAll(".question")) setUpQuestion(question);
 // The Back button must not show old marks.
 addEventListener("pageshow", event => event.persisted && location.reload());
 if (form) setUpForm();

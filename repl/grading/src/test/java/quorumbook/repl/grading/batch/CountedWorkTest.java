@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -45,10 +46,12 @@ class CountedWorkTest extends WeeklyClass {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, true, ana 8", "5, false, ana 8", "5 another text, true, ana 10", "5 another text, false, ana 10"})
-    void aFolderIsPunctualUnlessItCopiesALateUpload(String text, boolean folderFirst, String points) throws Exception {
-        Path undated = download("class", "ana/tree.jsh=" + text);
+    @CsvSource({"true, 0, ana 10", "false, 0, ana 10", "true, 3, ana 8", "false, 1, ana 9"})
+    void aFolderBesideALateUploadCountsByTheDaysThatTheTeacherStates(boolean folderFirst, int days, String points)
+            throws Exception {
+        Path undated = download("class", "ana/tree.jsh=5");
         Path late = download("download", ANA_LATE + 5);
+        served.standingAnswers.put("late", Integer.toString(days));
 
         grade(folderFirst ? undated : late, "tree");
         grade(folderFirst ? late : undated, "tree");
@@ -137,6 +140,7 @@ class CountedWorkTest extends WeeklyClass {
 
     @Test
     void workThatWasNotGradedYetIsOpenInsteadOfZero() throws Exception {
+        takeUndatedWorkAsPunctual();
         grade(download("one", "ana/tree.jsh=5"), "tree");
         grade(download("two", "ben/tree.jsh=5", "ben/acl.jsh=5"), "acl");
 
@@ -177,6 +181,7 @@ class CountedWorkTest extends WeeklyClass {
 
     @Test
     void aRunWithoutTheTermAddsNothingToTheTotal() throws Exception {
+        takeUndatedWorkAsPunctual();
         Files.delete(served.term);
         grade(download("trial", "ana/acl.jsh=5", "ben/acl.jsh=5"));
         Files.writeString(served.term, TERM);
@@ -186,27 +191,29 @@ class CountedWorkTest extends WeeklyClass {
         assertThat(totals()).containsExactly("8/10", "10/10");
     }
 
-    @ParameterizedTest
-    @CsvSource({"ana_101, ana 4", "cy_103, ana 10"})
-    void anExercisesOwnDownloadReplacesALaterWeeksCopyOnlyInTheSameSection(String author, String points)
-            throws Exception {
+    @Test
+    void aDownloadThatWasGivenForTwoExercisesInTurnIsAQuestionOnceOneHasItsOwnDownload() throws Exception {
         Files.delete(served.term);
         Path later = download("later", "ana_101_5_tree.jsh=5", "ana_101_6_acl.jsh=5", "ben_102_7_acl.jsh=5");
         grade(later, "tree");
         grade(later, "acl");
+        assertThat(points("tree")).contains("ana 10");
 
-        grade(download("own", author + "_1_tree.jsh=2"), "tree");
+        grade(download("own", "ana_101_1_tree.jsh=2"), "tree");
+        assertThat(points("tree")).contains("ana open");
 
-        assertThat(points("tree")).contains(points);
+        answer("assignment/1=acl");
+        assertThat(points("tree")).containsExactly("ana 4");
     }
 
     @Test
     void aWorksheetAloneDatesTheDownloadOfItsParticipants() throws Exception {
+        takeUndatedWorkAsPunctual();
         grade(download("canvas", "cy_11_1_sync.jsh=5"), "sync");
         grade(download("b", "Ben_21_assignsubmission_file/acl.jsh=5"), "acl");
         grade(download("a", "Ana_11_assignsubmission_file/tree.jsh=5"), "tree");
 
-        writeWorksheet("Submitted for grading");
+        writeWorksheet("");
         gradeWithoutDownload();
 
         assertThat(points("tree")).contains("Ana 8");
@@ -214,8 +221,9 @@ class CountedWorkTest extends WeeklyClass {
 
     @Test
     void aWorksheetAloneIsNotTakenForTheDownloadOfAGroupWithThatNumber() throws Exception {
+        takeUndatedWorkAsPunctual();
         grade(download("b", "Team_11_assignsubmission_file/acl.jsh=5"), "acl");
-        writeWorksheet("Submitted for grading");
+        writeWorksheet("");
         grade(download("a", "Ana_11_assignsubmission_file/tree.jsh=5"), "tree");
 
         writeWorksheet("Submitted for grading - Extension granted until: Thursday, 5 March 2026, 12:00 PM");
@@ -226,22 +234,17 @@ class CountedWorkTest extends WeeklyClass {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anOldDownloadThatWasGivenWithANewWorksheetKeepsItsFirstTime(boolean bothHadBoth) throws Exception {
-        Path punctual = download("a", "Ana_11_assignsubmission_file/tree.jsh=5");
-        Path late = download("b", "Ana_11_assignsubmission_file/tree.jsh=4");
-        writeWorksheet("Submitted for grading");
-        String second = Files.readString(served.roster);
-        Files.writeString(served.roster, second.replace("Wednesday, 4", "Tuesday, 3"));
-        grade(punctual, "tree");
-        if (bothHadBoth) {
-            grade(late, "tree");
-        }
+    void anOldDownloadThatWasGivenWithANewWorksheetKeepsItsFirstTime(boolean isGivenAgainFirst) throws Exception {
+        Path first = download("a", "Ana_11_assignsubmission_file/tree.jsh=5");
+        Path second = download("b", "Ana_11_assignsubmission_file/tree.jsh=4");
+        writeWorksheet("");
+        String later = Files.readString(served.roster);
+        Files.writeString(served.roster, later.replace("Wednesday, 4", "Tuesday, 3"));
+        grade(first, "tree");
 
-        Files.writeString(served.roster, second.replace("Wednesday, 4 March 2026, 10:00 AM", "-"));
-        grade(punctual, "tree");
-        Files.writeString(served.roster, second);
-        grade(punctual, "tree");
-        grade(late, "tree");
+        Files.writeString(served.roster, later);
+        grade(isGivenAgainFirst ? first : second, "tree");
+        grade(isGivenAgainFirst ? second : first, "tree");
 
         assertThat(points("tree")).containsExactly("Ana 9");
     }
@@ -250,7 +253,7 @@ class CountedWorkTest extends WeeklyClass {
     void aWorksheetAloneFollowsItsDownloadToTheCorrectedAssignment() throws Exception {
         Path download = download("a", "Ana_11_assignsubmission_file/tree.jsh=5");
         grade(download, "acl");
-        writeWorksheet("Submitted for grading");
+        writeWorksheet("");
         gradeWithoutDownload();
         served.close();
         Files.delete(served.roster);
@@ -261,7 +264,7 @@ class CountedWorkTest extends WeeklyClass {
     }
 
     @Test
-    void aDownloadReplacesTheUndatedResultOfAnEarlierRelease() throws Exception {
+    void aResultOfAnEarlierReleaseThatNoDownloadHasIsAQuestion() throws Exception {
         grade(download("a", ANA_LATE + 5), "tree");
         served.close();
         // What remains is the folder of a release that stored receipts, but neither imports nor times.
@@ -269,6 +272,8 @@ class CountedWorkTest extends WeeklyClass {
         Files.delete(served.out.resolve("imports.json"));
 
         grade(download("b", ANA_LATE + 4), "tree");
+        assertThat(questions()).containsExactly("earlier/tree/ana");
+        answer("earlier=no");
 
         assertThat(points("tree")).containsExactly("ana 6.4");
     }
@@ -314,7 +319,11 @@ class CountedWorkTest extends WeeklyClass {
     private Scored best(AttemptResult one, AttemptResult other, boolean swapped) throws IOException {
         People nobody = People.of(new Learners(Map.of(), Map.of()), List.of(), Optional.empty());
         try (Store store = Store.open(served.out)) {
-            return new HandIns(List.of(), Deadlines.of(Term.NONE, nobody, problem -> {}))
+            return new HandIns(
+                            List.of(),
+                            Deadlines.of(Term.NONE, nobody, problem -> {}),
+                            nobody,
+                            Questions.withoutAnswers())
                     .best(
                             swapped ? List.of(other, one) : List.of(one, other),
                             Rubric.defaults(Map.of()),

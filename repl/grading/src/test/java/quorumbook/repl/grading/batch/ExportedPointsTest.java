@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,11 @@ import quorumbook.repl.grading.rubric.Total;
 class ExportedPointsTest extends WeeklyClass {
     private static final String WORKSHEET =
             "Identifier;Full name;Status;Grade;Maximum Grade;Last modified (submission);Last modified (grade)\n";
+
+    @BeforeEach
+    void ignoreMissingTimes() {
+        takeUndatedWorkAsPunctual();
+    }
 
     @Test
     void eachAssignmentHasItsTotalWhichIsEmptyWhilePointsAreOpen() throws Exception {
@@ -47,7 +53,12 @@ class ExportedPointsTest extends WeeklyClass {
                         "ana,6.00,2.00,10.00,18.00,30.00,0.00,,16.00,20.00,2.00,10.00",
                         "ben,,8.00,4.00,,30.00,10.00,zookeeper/acl,,20.00,8.00,10.00");
         assertThat(exported("canvas/gradebook.csv"))
-                .contains(",first,second\r\n", "ana,,16.00,2.00\r\n", "ben,,,8.00\r\n");
+                .contains(",first,second\r\n", "ana,,16.00,2.00\r\n")
+                .doesNotContain("ben");
+        assertThat(exported("canvas/second.csv")).contains("ben,,8.00\r\n");
+        assertThat(last.written().steps().toString())
+                .contains("first.csv", "second.csv")
+                .doesNotContain("gradebook.csv");
         assertThat(spreadsheet("Name", "first (of 20)", "second (of 10)", "Total", "Max"))
                 .containsExactly("Ana|16.00|2.00|18.00|30.00", "Ben||8.00||30.00");
     }
@@ -130,6 +141,7 @@ class ExportedPointsTest extends WeeklyClass {
         "Week_ana_attempt_2026-03-01-10-00-00_tree.jsh, ana_LATE_101_1_tree.jsh"
     })
     void theSameAnswerOnTwoSitesIsPunctualIfOneUploadIs(String blackboard, String canvas) throws Exception {
+        served.standingAnswers.remove("late");
         Files.writeString(served.roster, "Student,ID,SIS User ID,SIS Login ID,Section\nAna,101,,ana,\n");
 
         grade(download("a", blackboard + "=5"), "tree");

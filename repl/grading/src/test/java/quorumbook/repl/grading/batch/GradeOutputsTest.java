@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Format;
 import quorumbook.repl.grading.format.Formats;
@@ -310,14 +311,20 @@ class GradeOutputsTest {
                 Rubric.defaults(Map.of()),
                 formats,
                 Optional.empty(),
-                Optional.empty(),
+                true,
+                Instant.now(),
                 false);
         // Stored results become imports as those of an earlier release do.
         store.markLatest(run);
         Files.deleteIfExists(out.resolve("imports.json"));
+        Folders.delete(out.resolve("imports"));
         ReceiptResultStore ledger = new ReceiptResultStore(store, content, "none", Duration.ofMinutes(5));
         try {
-            GradeRun.Finished finished = GradeRun.read(request, new NoClasses(), new SilentListener())
+            GradeRun.Finished finished = GradeRun.read(
+                            request,
+                            new Questions.Given(Map.of(), Map.of("column", "new")),
+                            new NoClasses(),
+                            new SilentListener())
                     .grade(new FakeJudge(ledger), List.of())
                     .orElseThrow();
             return new Graded(

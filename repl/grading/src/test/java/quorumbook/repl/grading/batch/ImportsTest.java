@@ -19,6 +19,7 @@ class ImportsTest extends WeeklyClass {
     @BeforeEach
     void upload() throws IOException {
         served.formats = List.of("canvas");
+        served.standingAnswers.put("late", "1");
         first = download("submissions", "ana_101_1_tree.jsh=5", "ben_LATE_102_2_tree.jsh=2");
         second = download(
                 "submissions (1)",
@@ -29,13 +30,15 @@ class ImportsTest extends WeeklyClass {
     }
 
     @Test
-    void aWrongAssignmentIsReplacedEvenByANewerDownloadOfThatWeek() throws Exception {
+    void aNewerDownloadForAnotherAssignmentAsksWhetherTheEarlierOneWasNamedWrongly() throws Exception {
         grade(first, "tree");
         grade(second, "tree");
         assertThat(points("tree")).contains("ben 10");
-        assertThat(notices()).contains("counts for week-1, but it looks like the download of week-2");
 
-        grade(download("submissions (1)", "cy_LATE_103_7_acl.jsh=5"), "acl");
+        Path newer = download("submissions (1)", "cy_LATE_103_7_acl.jsh=5");
+        assertThatThrownBy(() -> grade(newer, "acl")).hasMessageContaining("Which assignment is import 2");
+        served.answers.put("assignment/2", "week-2");
+        grade(newer, "acl");
 
         assertThat(points("tree")).containsExactly("ana 10", "ben 3.6", "cy 0");
         assertThat(notices()).contains("Points of week-1 have changed", "week-1.csv");
@@ -43,10 +46,10 @@ class ImportsTest extends WeeklyClass {
     }
 
     @Test
-    void theSecondDownloadNeedsNoAssignmentAndNoneExportsEveryWeek() throws Exception {
-        grade(first);
-        grade(second);
-        assertThat(last.written().steps().get(0)).contains("week-2.csv");
+    void aRunWithoutADownloadExportsEveryWeek() throws Exception {
+        grade(first, "tree");
+        grade(second, "acl");
+        assertThat(last.written().steps().get(0)).contains("gradebook.csv");
         assertThat(notices()).isEqualTo("[]");
 
         gradeWithoutDownload();
@@ -58,8 +61,9 @@ class ImportsTest extends WeeklyClass {
     }
 
     @Test
-    void aDownloadAfterAWeekWithoutOneIsUnclear() {
-        assertThatThrownBy(() -> grade(second)).isInstanceOf(GradeRequest.UnclearException.class);
+    void theAssignmentIsNotTakenFromTheContent() {
+        assertThatThrownBy(() -> grade(first)).isInstanceOf(GradeRequest.UnclearException.class);
+        assertThat(served.out).doesNotExist();
     }
 
     @Test
@@ -84,7 +88,7 @@ class ImportsTest extends WeeklyClass {
         grade(second, "tree");
         grade(second, "acl");
         assertThat(points("tree")).isEmpty();
-        assertThat(notices()).contains("no longer count for week-1", "--assignment \"week-1\" --assignment \"week-2\"");
+        assertThat(notices()).contains("no longer count for week-1", "name both in one command");
 
         grade(second, "tree", "acl");
         grade(second);
@@ -99,20 +103,6 @@ class ImportsTest extends WeeklyClass {
         grade(second, "tree", "acl");
 
         assertThat(exported("canvas/gradebook.csv")).contains("ben,102,,,,3.60,8.00");
-    }
-
-    @Test
-    void withoutATermExercisesAreGradedOneAtATimeUntilTheyHaveTheirOwnDownload() throws Exception {
-        Files.delete(served.term);
-        grade(second, "tree");
-        grade(second, "acl");
-        assertThat(points("tree")).contains("ben 10");
-
-        grade(first, "tree");
-        grade(second, "acl");
-
-        assertThat(points("tree")).contains("ben 4");
-        assertThat(notices()).isEqualTo("[]");
     }
 
     @Test
@@ -157,6 +147,7 @@ class ImportsTest extends WeeklyClass {
 
     @Test
     void workThatHasLeftAFolderCountsUntilItsImportIsWithdrawn() throws Exception {
+        takeUndatedWorkAsPunctual();
         served.formats = List.of();
         Path inbox = download("inbox", "ana/tree.jsh=5", "docs/tree.jsh=1");
         grade(inbox, "tree");
@@ -172,27 +163,16 @@ class ImportsTest extends WeeklyClass {
     }
 
     @Test
-    void aFolderThatWasAlsoNamedForAWeekWithAnotherFolderIsNamed() throws Exception {
-        served.formats = List.of();
-        grade(download("one", "ana/tree.jsh=2", "ben/tree.jsh=2"), "tree");
-        Path two = download("two", "ana/tree.jsh=5", "ana/acl.jsh=5", "ben/acl.jsh=5");
-        grade(two, "tree");
-
-        grade(two, "acl");
-
-        assertThat(notices()).contains("two also counts for week-1", "--withdraw 2");
-    }
-
-    @Test
-    void anUnopenedFileLeavesTheEarlierVersionAndARefusedOneReplacesIt() throws Exception {
+    void anUnopenedFileAsksWhetherTheEarlierVersionCountsAndARefusedOneReplacesIt() throws Exception {
         grade(first, "tree");
         Path later = download("later", "ana_101_20_work.zip=damaged");
         Files.write(later.resolve("ben_102_21_tree.jsh"), new byte[] {0, 1, 2, 0, 0});
 
         grade(later, "tree");
 
+        assertThat(points("tree")).containsExactly("ana open", "ben open");
+        answer("unreadable/tree/ana_101=earlier");
         assertThat(points("tree")).containsExactly("ana 10", "ben open");
-        assertThat(notices()).contains("The last upload of ana_101 cannot be graded, so an earlier version");
         assertThat(last.scores().needsManualReview()).isTrue();
     }
 

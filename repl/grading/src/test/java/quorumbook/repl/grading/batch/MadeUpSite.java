@@ -25,7 +25,8 @@ enum MadeUpSite {
 
     static final String MOODLE_TIME = "EEEE, d MMMM uuuu, h:mm a";
 
-    void write(Path folder, Collection<Upload> uploads, UnaryOperator<String> names) throws IOException {
+    void write(Path folder, Collection<Upload> uploads, UnaryOperator<String> names, int hoursAhead)
+            throws IOException {
         Folders.delete(folder);
         StringBuilder metadata = new StringBuilder();
         for (Upload each : uploads) {
@@ -34,16 +35,27 @@ enum MadeUpSite {
                 case CANVAS ->
                     "%s%s_%d_%d_work.zip"
                             .formatted(
-                                    inCanvas(name),
+                                    each.team().isEmpty() ? inCanvas(name) : groupInCanvas(each.team()),
                                     each.isMarkedLate() ? "_LATE" : "",
                                     userId(each.learner()),
-                                    each.number());
+                                    each.file());
                 case MOODLE -> inMoodle(each, name) + "_assignsubmission_file/work.zip";
                 case BLACKBOARD ->
-                    "Work_%s_attempt_%s_work.zip".formatted(each.learner(), time(each, "uuuu-MM-dd-HH-mm-ss"));
+                    "Work_%s_attempt_%s_work.zip"
+                            .formatted(each.learner(), time(each, "uuuu-MM-dd-HH-mm-ss", hoursAhead));
                 case GRADESCOPE -> "submission_%d/work.zip".formatted(each.number());
             };
             AtomicFiles.write(folder.resolve(file), zip(each));
+            if (this == BLACKBOARD && hoursAhead != 0) {
+                AtomicFiles.write(
+                        folder.resolve(file.replace("_work.zip", ".txt")),
+                        "Name: %s (%s)\nAssignment: Work\nDate Submitted: %s GMT+%d:00\n"
+                                .formatted(
+                                        name,
+                                        each.learner(),
+                                        time(each, "EEEE, MMMM d, uuuu h:mm:ss a", hoursAhead),
+                                        hoursAhead));
+            }
             metadata.append("submission_%d:\n  :created_at: %s Z\n  :submitters:\n"
                     .formatted(each.number(), time(each, "uuuu-MM-dd HH:mm:ss")));
             each.members()
@@ -73,7 +85,13 @@ enum MadeUpSite {
     }
 
     static String time(Upload upload, String pattern) {
+        return time(upload, pattern, 0);
+    }
+
+    /** @param hoursAhead of the zone in which the site shows it */
+    static String time(Upload upload, String pattern, int hoursAhead) {
         return LocalDateTime.of(2097, 3, upload.day(), 12, upload.number())
+                .plusHours(hoursAhead)
                 .format(DateTimeFormatter.ofPattern(pattern, Locale.US));
     }
 
@@ -84,6 +102,10 @@ enum MadeUpSite {
             case "Team B" -> "Team B_2";
             default -> upload.team();
         };
+    }
+
+    static String groupInCanvas(String team) {
+        return team.toLowerCase(Locale.ROOT).replace(' ', '_');
     }
 
     private static String inCanvas(String name) {

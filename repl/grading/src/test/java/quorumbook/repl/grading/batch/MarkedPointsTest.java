@@ -20,6 +20,7 @@ class MarkedPointsTest extends WeeklyClass {
 
     @BeforeEach
     void gradeTheClass() throws Exception {
+        takeUndatedWorkAsPunctual();
         Files.writeString(served.roster, ROSTER);
         grade(download("class", "ana/tree.jsh=1", "ben/tree.jsh=2"), "tree");
     }
@@ -42,7 +43,7 @@ class MarkedPointsTest extends WeeklyClass {
 
         setMaximum(20);
 
-        assertThat(gradeAgain()).containsExactly("Ana 4", "Ben 2", "Cy 0");
+        assertThat(gradeAgain()).containsExactly("Ana 4", "Ben open", "Cy 0");
         assertThat(exported("canvas/week-1.csv")).contains("cy,,0.00");
     }
 
@@ -73,32 +74,30 @@ class MarkedPointsTest extends WeeklyClass {
     }
 
     @Test
-    void rescalingConvertsTheTeachersMarksButNotAnAssistants() throws Exception {
+    void afterANewMaximumEachMarkWaitsUntilTheTeacherSaysOutOfHowMuchItIs() throws Exception {
         write("overrides.csv", "ana,tree,7,");
         write("overrides-kim.csv", "ben,tree,3,");
         gradeAgain();
         mark("5", "Cy");
         setMaximum(20);
-        assertThat(gradeAgain()).containsExactly("Ana 7", "Ben 3", "Cy 5");
+        assertThat(gradeAgain()).containsExactly("Ana open", "Ben open", "Cy open");
 
-        assertThat(rescale()).containsExactly("Ana 14", "Ben 3", "Cy 10");
+        answer("maximum/tree=10", "maximum/tree/ben=20");
+        assertThat(points("tree")).containsExactly("Ana 14", "Ben 3", "Cy 10");
+        setMaximum(40);
+        assertThat(gradeAgain()).containsExactly("Ana 28", "Ben 6", "Cy 20");
     }
 
     @Test
-    void rescalingSkipsMarksThatWereWrittenWhileTheMaximumChanged() throws Exception {
+    void aMarkThatWasWrittenWhileTheMaximumChangedIsAQuestionIfItFitsBoth() throws Exception {
         served.close();
-        write("overrides.csv", "ana,tree,10,", "ben,tree,15,", "cy,tree,10,");
+        write("overrides.csv", "ana,tree,10,", "ben,tree,15,");
         setMaximum(20);
-        gradeAgain();
-        gradeAgain();
-        assertThat(rescale()).containsExactly("Ana 10", "Ben 15", "Cy 10");
+        assertThat(gradeAgain()).containsExactly("Ana open", "Ben 15", "Cy 0");
 
-        // Saving it in the page settles that Ana has 10 of 20. Ben's 15 could only be of 20. Cy's 10 stays unclear.
+        // Saving it in the page settles that Ana has 10 of 20.
         mark("10", "ana");
-        setMaximum(40);
-        gradeAgain();
-
-        assertThat(rescale()).containsExactly("Ana 20", "Ben 30", "Cy 10");
+        assertThat(gradeAgain()).containsExactly("Ana 10", "Ben 15", "Cy 0");
     }
 
     @Test
@@ -107,22 +106,43 @@ class MarkedPointsTest extends WeeklyClass {
         gradeAgain();
         served.close();
         write("overrides.csv", "ana,tree,7,");
-        gradeAgain();
-        setMaximum(40);
-        gradeAgain();
 
-        assertThat(rescale()).containsExactly("Ana 14", "Ben 16", "Cy 0");
+        assertThat(gradeAgain()).containsExactly("Ana 7", "Ben 8", "Cy 0");
     }
 
     @Test
-    void aMarkAboveALoweredMaximumIsLeftOutOfTheSitesFileUntilItIsRescaled() throws Exception {
+    void aMarkAboveALoweredMaximumIsLeftOutOfTheSitesFileAndCannotBeOutOfThat() throws Exception {
         served.formats = List.of("canvas");
         mark("7", "ana");
         setMaximum(5);
-
-        assertThat(gradeAgain()).containsExactly("Ana 7", "Ben 2", "Cy 0");
+        assertThat(gradeAgain()).containsExactly("Ana open", "Ben 2", "Cy 0");
         assertThat(exported("canvas/week-1.csv")).contains("ben,,2.00").doesNotContain("ana");
-        assertThat(rescale()).containsExactly("Ana 3.5", "Ben 2", "Cy 0");
+
+        assertThat(served.answer("maximum", "5").body()).contains("'5' does not answer maximum/tree/ana");
+        served.answer("maximum", "10");
+        assertThat(gradeAgain()).containsExactly("Ana 3.5", "Ben 2", "Cy 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keep, Ana 7", "drop, Ana 10"})
+    void aMarkForWorkThatHasChangedSinceIsAQuestion(String answer, String points) throws Exception {
+        mark("7", "ana");
+        download("class", "ana/tree.jsh=5");
+        assertThat(gradeAgain()).contains("Ana open");
+
+        answer("mark/tree/ana=" + answer);
+        assertThat(points("tree")).contains(points);
+        assertThat(last.scores().needsManualReview()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"decimals, Ana 8.5", "comment, Ana 8"})
+    void digitsAfterACommaAreAQuestion(String answer, String points) throws Exception {
+        write("overrides.csv", "ana,tree,8,5 only the version");
+        assertThat(gradeAgain()).containsExactly("Ana open", "Ben 4", "Cy 0");
+
+        answer("comma=" + answer);
+        assertThat(points("tree")).contains(points);
     }
 
     @Test
@@ -147,14 +167,11 @@ class MarkedPointsTest extends WeeklyClass {
         assertThat(gradeAgain()).containsExactly("Ana 2", "Ben 4", "Cy 0", "Cy 9");
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"ana,tree,8,Good, but late | Ana 8", "ana,tree,8,5 only the version | Ana 8"})
-    void aCommaAfterThePointsBeginsTheComment(String line, String points) throws Exception {
-        write("overrides.csv", line);
+    @Test
+    void aCommentMayHaveACommaAndThePointsMayBeginWithADot() throws Exception {
+        write("overrides.csv", "ana,tree,8,Good, but late", "ben,tree,.5,");
 
-        assertThat(gradeAgain()).contains(points);
+        assertThat(gradeAgain()).contains("Ana 8", "Ben 0.5");
     }
 
     @ParameterizedTest
@@ -176,11 +193,6 @@ class MarkedPointsTest extends WeeklyClass {
 
     private void setMaximum(int points) throws IOException {
         AtomicFiles.write(served.rubric, "points: " + points);
-    }
-
-    private List<String> rescale() throws Exception {
-        served.post("rescale", TREE);
-        return gradeAgain();
     }
 
     private List<String> gradeAgain() throws Exception {

@@ -83,19 +83,6 @@ class MarkingServerTest {
     }
 
     @Test
-    void marksThatWereDoubledByHandWithTheMaximumAreNotRescaledAgain() throws Exception {
-        save("4", "", "ana", "ben");
-        served.close();
-        Files.writeString(file, Files.readString(file).replace("ana," + TREE + ",4", "ana," + TREE + ",8"));
-        Files.writeString(served.rubric, "points: 20");
-        served.serve();
-
-        post("rescale", TREE);
-
-        assertThat(get("download/csv")).contains("ana,8.00", "ben,8.00");
-    }
-
-    @Test
     void aSpreadsheetsFileKeepsItsSeparatorItsColumnsAndItsLines() throws Exception {
         String kept = "Points;Student;Exercise;Comment;Who\r\n3,5;Ben;tree;\"two\r\nlines\";Kim\r\n";
         Files.writeString(file, kept + "1;Ana;tree;;Jo");
@@ -206,9 +193,9 @@ class MarkingServerTest {
     @ParameterizedTest
     @CsvSource({"download/canvas, canvas", "download/csv, csv", "learners/ana.html, learners"})
     void aFileThatWasMovedAwayIsWrittenAgain(String address, String folder) throws Exception {
+        served.formats = List.of("canvas", "csv");
+        served.serve();
         save("7.5", "Close", "ana");
-        // A download renews the notes now, so that they cannot change in the background during the test.
-        get("download/canvas");
         String before = get(address);
         String report = get("");
 
@@ -220,7 +207,9 @@ class MarkingServerTest {
 
     @Test
     void aRunRenewsEarlierExportsOrNamesThem() throws Exception {
-        get("download/canvas");
+        served.formats = List.of("canvas");
+        served.serve();
+        served.formats = List.of();
         served.close();
         Files.writeString(file, HEADER + "ana,tree,9,\n");
         served.serve();
@@ -235,8 +224,8 @@ class MarkingServerTest {
 
     @Test
     void aGradebookThatCannotBeWrittenIsNamedAndHoldsUpNoOther() throws Exception {
-        get("download/canvas");
-        get("download/csv");
+        served.formats = List.of("canvas", "csv");
+        served.serve();
         served.close();
         Path blocked = out.resolve("csv/gradebook.csv");
         Files.delete(blocked);
@@ -269,20 +258,27 @@ class MarkingServerTest {
     }
 
     @Test
-    void anAssistantsPointsAreNotRescaledButCanBeConfirmed() throws Exception {
-        Files.writeString(out.resolve("overrides-kim.csv"), HEADER + "ben,tree,3,\n");
+    void aDownloadDoesNotMakeLaterRunsWriteItsFormat() throws Exception {
+        assertThat(get("download/canvas")).contains("ana,,2.00");
+
+        served.serve();
+
+        assertThat(out.resolve("canvas")).doesNotExist();
+    }
+
+    @Test
+    void anAnswerIsListedAndCanBeTakenBack() throws Exception {
         save("7.5", "", "ana");
         Files.writeString(served.rubric, "points: 20");
+        assertThat(get("")).containsSubsequence("Questions", "maximum/tree/ana", "from 10 to 20", "<table");
 
-        post("rescale", TREE);
+        served.answer("maximum/tree/ana", "10");
+        assertThat(get("download/csv")).contains("ana,15.00");
+        assertThat(get("")).contains("maximum/tree/ana=10", "Take it back");
+        assertThat(served.answer("maximum/tree/ben", "10").body()).contains("There is no question");
 
-        assertThat(get("download/csv")).contains("ana,15.00", "ben,3.00");
-        assertThat(served.serve().scores().findings())
-                .singleElement()
-                .asString()
-                .contains("from 10 to 20", "overrides-kim.csv:2");
-        save("3", "", "ben");
-        assertThat(served.serve().scores().needsManualReview()).isFalse();
+        served.answer("maximum/tree/ana", "open");
+        assertThat(served.serve().scores().questions()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -298,18 +294,6 @@ class MarkingServerTest {
         assertThat(get("")).contains(reason);
         AtomicFiles.write(served.rubric, "points: 20");
         assertThat(get("download/csv")).contains("ana,0.00,4.00");
-    }
-
-    @Test
-    void aLineWrittenBeforeANewMaximumIsForTheOldOne() throws Exception {
-        served.close();
-        Files.writeString(file, HEADER + "ana,tree,10,Perfect\nben,tree,15,\n");
-        Files.writeString(served.rubric, "points: 20");
-
-        assertThat(served.serve().scores().findings())
-                .singleElement()
-                .asString()
-                .contains("ana", "from 10 to 20");
     }
 
     @ParameterizedTest

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.intake.Intake;
@@ -98,7 +100,7 @@ class MoodleSaysTest extends WeeklyClass {
         worksheet("", row(1, "Ana", "Draft (not submitted)", PUNCTUAL));
         grade(download, "tree");
         assertThat(exported("moodle/worksheet.csv")).contains("Ana,,");
-        assertThat(notices()).contains("only a draft of this work, which was not submitted: Ana");
+        assertThat(questions()).containsExactly("draft/tree/Ana");
         assertThat(served.screen("zookeeper/tree", "Ana")).contains("my draft", "would earn 8/10");
 
         worksheet("", row(1, "Ana", SUBMITTED + " - 1 day 10 hours late", LATE));
@@ -108,7 +110,7 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
-    void aLaterWorksheetAloneNamesLockedGradesOtherGradesAndNewUploads() throws Exception {
+    void aLaterWorksheetAloneNamesLockedGradesAndAsksAboutOtherGradesAndNewUploads() throws Exception {
         worksheet(
                 "",
                 row(1, "Ana", SUBMITTED, PUNCTUAL),
@@ -123,12 +125,51 @@ class MoodleSaysTest extends WeeklyClass {
                 row(3, "Cy", SUBMITTED + " - 1 day 10 hours late", LATE));
         gradeWithoutDownload();
 
-        assertThat(points("tree")).containsExactly("Ana 8", "Ben 10", "Cy 10");
-        assertThat(notices())
-                .contains(
-                        "Ana (9.5 on the site, 8 in this file)",
-                        "overridden in its gradebook: Ben (10)",
-                        "an upload of Cy that no download has");
+        assertThat(points("tree")).containsExactly("Ana 8", "Ben 10", "Cy open");
+        assertThat(notices()).contains("overridden in its gradebook: Ben (10)");
+        assertThat(questions()).containsExactly("upload/week-1/Cy", "site/week-1/Ana");
+        assertThat(exported("moodle/worksheet.csv")).contains("Ana,,", "Cy,,");
+
+        answer("site=replace");
+        assertThat(exported("moodle/worksheet.csv")).contains("Ana,8.00,");
+        served.withdrawn = List.of(2);
+        Files.delete(served.roster);
+        gradeWithoutDownload();
+        assertThat(points("tree")).as("without the withdrawn worksheet").contains("Cy 10");
+    }
+
+    @Test
+    void aGradeThatWeHaveExportedIsReplacedWithoutAQuestion() throws Exception {
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
+        grade(download("a", file("Ana_1", 4)), "tree");
+        served.post("marks", served.form("zookeeper/tree", "9", "", "Ana"));
+
+        worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL).replace(",,10.00,Yes", ",8.00,10.00,Yes"));
+        gradeWithoutDownload();
+
+        assertThat(exported("moodle/worksheet.csv")).contains("Ana,9.00,");
+    }
+
+    @Test
+    void theExtensionInAWithdrawnWorksheetStopsCounting() throws Exception {
+        worksheet("", row(1, "Ana", SUBMITTED + " - 1 day 10 hours late", LATE));
+        grade(download("a", file("Ana_1", 5)), "tree");
+        worksheet(
+                "",
+                row(
+                        1,
+                        "Ana",
+                        "\"" + SUBMITTED + " - Extension granted until: Thursday, 5 March 2026, 12:00 PM\"",
+                        LATE));
+        gradeWithoutDownload();
+        assertThat(points("tree")).containsExactly("Ana 10");
+
+        served.close();
+        Files.delete(served.roster);
+        served.withdrawn = List.of(2);
+        gradeWithoutDownload();
+
+        assertThat(points("tree")).containsExactly("Ana 8");
     }
 
     @Test
@@ -137,7 +178,7 @@ class MoodleSaysTest extends WeeklyClass {
         grade(download("a", file("Ana_1", 1)), "tree");
         Path repaired = download("b", file("Ana_1", 5));
         grade(repaired, "tree");
-        assertThat(notices()).contains("Two different uploads of Ana have the same time");
+        assertThat(points("tree")).containsExactly("Ana open");
         assertThat(last.scores().needsManualReview()).isTrue();
 
         worksheet("", row(1, "Ana", SUBMITTED + " - 1 day 10 hours late", LATE));
@@ -148,15 +189,14 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     @Test
-    void anotherTimeZoneIsNamedAndCanBeCorrected() throws Exception {
+    void aTimeThatContradictsTheStatusIsAQuestion() throws Exception {
         Path download = download("a", file("Ana_1", 5));
         worksheet("", row(1, "Ana", SUBMITTED, "\"Tuesday, 3 March 2026, 7:30 AM\""));
         grade(download, "tree");
-        assertThat(notices()).contains("Ana (days late: 1 here, 0 in Moodle)", "time zone Europe/Berlin");
+        assertThat(questions()).containsExactly("late/week-1/Ana/1");
+        assertThat(exported("moodle/worksheet.csv")).contains("Ana,,");
 
-        worksheet("", row(1, "Ana", SUBMITTED, "\"Monday, 2 March 2026, 23:30\""));
-        grade(download, "tree");
-
+        answer("late=0");
         assertThat(points("tree")).containsExactly("Ana 10");
         assertThat(notices()).isEqualTo("[]");
     }
@@ -211,7 +251,8 @@ class MoodleSaysTest extends WeeklyClass {
         Path newWorksheet = served.roster;
         Path second = download("b", "Anna Schmidt_11_assignsubmission_file/acl.jsh=4");
         grade(second, "acl");
-        assertThat(notices()).contains("two rows with different addresses or ids: Anna Schmidt.");
+        assertThat(questions()).containsExactly("namesake/Anna-Schmidt");
+        assertThat(points("tree")).containsExactlyInAnyOrder("Anna Schmidt 10", "Anna Schmidt open");
 
         worksheet("", anna(11, "old", PUNCTUAL));
         grade(second, "acl");
@@ -219,7 +260,7 @@ class MoodleSaysTest extends WeeklyClass {
         grade(second, "acl");
 
         assertThat(points("tree")).containsExactly("Anna Schmidt 10");
-        assertThat(notices()).doesNotContain("two rows");
+        assertThat(questions()).isEmpty();
     }
 
     @Test
@@ -240,10 +281,11 @@ class MoodleSaysTest extends WeeklyClass {
 
     @Test
     void aMarkOnAGroupsRowHoldsBackTheExportOnceTheMembersAreKnown() throws Exception {
+        takeUndatedWorkAsPunctual();
         Files.writeString(served.roster, "Name,Email\nAna,Ana@example.org\n");
         Path download = download("a", file("Team A_1", 5));
         grade(download, "tree");
-        assertThat(notices()).contains("Some uploads for week-1 fit no student");
+        assertThat(questions()).containsExactly("whose/Team-A");
         served.post("marks", served.form("zookeeper/tree", "4", "", "Team-A"));
         worksheet("Group,", row(7, "Ana", SUBMITTED + ",Team A", PUNCTUAL));
 
@@ -286,8 +328,14 @@ class MoodleSaysTest extends WeeklyClass {
         gradeWithoutDownload();
 
         assertThat(exported("moodle/worksheet.csv")).contains("Ana,4.00", "Ben,10.00");
-        assertThat(feedback()).doesNotContain("Did not take part");
+        assertThat(served.out.resolve("moodle-feedback.zip")).doesNotExist();
         assertThat(notices()).contains("Ana, Ben,");
+
+        Files.writeString(
+                served.out.resolve("overrides.csv"),
+                "student,exercise,points,comment\nAna,tree,7,Did not take part\nBen,tree,7,\n");
+        gradeWithoutDownload();
+        assertThat(feedback()).contains("7.00 of 10.00").doesNotContain("Did not take part");
     }
 
     @Test
@@ -301,6 +349,7 @@ class MoodleSaysTest extends WeeklyClass {
 
     @Test
     void aLaterWorksheetAloneIsNotGivenToAGroupWhoseIdIsAParticipantsNumber() throws Exception {
+        takeUndatedWorkAsPunctual();
         served.formats = List.of();
         grade(download("a", file("Team A_1", 3)), "tree");
         String due = "\"Monday, 9 March 2026, 11:59 PM\"";
@@ -320,6 +369,7 @@ class MoodleSaysTest extends WeeklyClass {
     @ParameterizedTest
     @ValueSource(strings = {"Ana", "张三"})
     void aWorksheetWithoutAnyDownloadIsNotGivenToAGroupWhoseIdIsAParticipantsNumber(String name) throws Exception {
+        takeUndatedWorkAsPunctual();
         served.formats = List.of();
         grade(download("a", file("Team A_1", 3)), "tree");
         worksheet("", row(1, name, SUBMITTED, PUNCTUAL));
@@ -341,6 +391,7 @@ class MoodleSaysTest extends WeeklyClass {
 
     @Test
     void aGroupWithoutAWorksheetIsNotTakenForAParticipantOfTheSameWeek() throws Exception {
+        takeUndatedWorkAsPunctual();
         served.formats = List.of();
         worksheet("", row(1, "Ana", SUBMITTED, PUNCTUAL));
         grade(download("a", file("Ana_1", 3)), "tree");
@@ -348,7 +399,24 @@ class MoodleSaysTest extends WeeklyClass {
 
         grade(download("b", file("Team A_1", 5)), "tree");
 
+        assertThat(points("tree")).containsExactly("Ana open");
+        assertThat(exported("learners/ana.html")).doesNotContain("// 5");
+
+        answer("participant=no", "whose=nobody");
         assertThat(points("tree")).containsExactlyInAnyOrder("Ana 6", "Team A 10");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"第1组, no, Ana 0", "安娜, yes, Ana 10"})
+    void aNumberIsNotTrustedBecauseTheNamesCannotBeCompared(String name, String answer, String points)
+            throws Exception {
+        worksheet("", row(11, "Ana", SUBMITTED, PUNCTUAL));
+        grade(download("renamed", file(name + "_11", 5)), "tree");
+        assertThat(exported("moodle/worksheet.csv")).contains("Ana,,");
+
+        served.standingAnswers.putAll(Map.of("whose", "nobody", "upload", "ignore"));
+        answer("participant/1=" + answer);
+        assertThat(points("tree")).contains(points);
     }
 
     @Test
@@ -434,7 +502,12 @@ class MoodleSaysTest extends WeeklyClass {
     }
 
     private static String anna(int participant, String address, String time) {
-        return row(participant, address, "", time).replaceFirst(address, "Anna Schmidt");
+        return row(
+                        participant,
+                        address,
+                        time.equals("-") ? "No submission - Assignment is overdue by: 3 days" : "",
+                        time)
+                .replaceFirst(address, "Anna Schmidt");
     }
 
     private static String file(String author, int passes) {

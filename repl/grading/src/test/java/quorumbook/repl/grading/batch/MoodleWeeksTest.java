@@ -47,8 +47,8 @@ class MoodleWeeksTest {
         served.serve();
         served.close();
         writeSecondWorksheet();
-        served.given = List.of(first, second);
-        served.exercises = List.of("zookeeper/tree", "zookeeper/acl");
+        served.given = List.of(second);
+        served.exercises = List.of("zookeeper/acl");
         Files.writeString(served.out.resolve("overrides.csv"), "student,exercise,points,comment\nAna,acl,8,\n");
 
         served.serve();
@@ -69,17 +69,18 @@ class MoodleWeeksTest {
     }
 
     @Test
-    void aWorksheetForAFolderGetsTheOnlyAssignmentThatIsDue() throws Exception {
+    void aWorksheetForAFolderNeedsItsAssignment() throws Exception {
         writeSecondWorksheet();
         AtomicFiles.write(served.submissions.resolve("ana/tree.jsh"), "// 5");
         served.exercises = List.of("zookeeper/tree", "zookeeper/acl");
         served.asOf = Optional.of(Instant.parse("2097-03-06T12:00:00Z"));
+        served.formats = List.of("moodle");
+        assertThatThrownBy(served::serve).hasMessageContaining("takes the grades of one assignment");
+
+        served.exercises = List.of("zookeeper/tree");
+        served.asOf = Optional.empty();
         served.serve();
         assertThat(served.get("download/moodle")).contains("Ana,100.00,");
-
-        served.close();
-        served.asOf = Optional.of(Instant.parse("2097-03-13T12:00:00Z"));
-        assertThatThrownBy(served::serve).hasMessageContaining("it is not clear which");
     }
 
     private void writeSecondWorksheet() throws IOException {

@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.batch.TermLedger.Cell;
 import quorumbook.repl.grading.batch.TermLedger.Week;
+import quorumbook.repl.grading.facts.Question;
 
 /**
  * Takes a class through random steps, and compares the exports and pages with {@link TermLedger} after each. {@code -Dterms=N} runs more
@@ -69,7 +70,6 @@ class RandomTermsTest {
         UNDO,
         EXTEND,
         REWEIGHT,
-        RESCALE,
         LEAVE_OR_RETURN,
         EDIT_BY_HAND,
         RESTART
@@ -81,6 +81,9 @@ class RandomTermsTest {
     private MadeUpSite site;
     private TermLedger ledger;
     private TermFolder files;
+    private TrueAnswers truth;
+    private final Map<Path, Week> weekOfDownload = new HashMap<>();
+    private boolean wasAsked;
     private Week week = TermLedger.FIRST;
     private int day = 1;
 
@@ -104,9 +107,11 @@ class RandomTermsTest {
         // Random's first values are nearly the same for neighbouring seeds.
         random = new Random(new SplittableRandom(seed).nextLong());
         site = MadeUpSite.values()[seed % MadeUpSite.values().length];
-        ledger = new TermLedger(site != MadeUpSite.CANVAS);
+        ledger = new TermLedger();
+        truth = new TrueAnswers(ledger);
         try (ServedClass opened = new ServedClass(folder)) {
             served = opened;
+            served.formats = List.of("csv");
             files = new TermFolder(ledger, site, served);
             Cell cell = new Cell(anyOf(TermLedger.LEARNERS), anyOf(week.exercises()));
             perform(Action.HAND_IN, cell);
@@ -114,9 +119,7 @@ class RandomTermsTest {
                 // Faults show when several things happen to one submission.
                 boolean staysWithCell = random.nextInt(4) > 0 && ledger.cells().contains(cell);
                 cell = staysWithCell ? cell : anyOf(ledger.cells());
-                boolean rescales = isPossible(Action.RESCALE, cell) && random.nextInt(3) == 0;
-                Action action =
-                        rescales ? Action.RESCALE : anyOf(random.nextInt(3) == 0 ? FAVOURED : List.of(Action.values()));
+                Action action = anyOf(random.nextInt(3) == 0 ? FAVOURED : List.of(Action.values()));
                 if (isPossible(action, cell)) {
                     perform(action, cell);
                 }
@@ -129,10 +132,10 @@ class RandomTermsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void correctedSlipsAndTheOrderOfCommandsLeaveNoTrace(int seed, @TempDir Path folder) {
-        // Moodle says the most about an upload, so every second term is there.
-        MadeUpSite used =
-                seed % 2 == 0 ? MadeUpSite.MOODLE : MadeUpSite.values()[seed / 2 % MadeUpSite.values().length];
+    void eachExportedNumberIsTrueAndTrueAnswersExportAllOfThemWhateverTheSlipsAndTheOrder(
+            int seed, @TempDir Path folder) {
+        // Moodle says the most about an upload, and Canvas the least, so they get more terms.
+        MadeUpSite used = MadeUpSite.values()[seed % 3 == 2 ? 2 + seed / 3 % 2 : seed % 3];
         TermWithSlips term = new TermWithSlips(new Random(new SplittableRandom(seed).nextLong()), used, folder);
         try {
             term.run();
@@ -150,8 +153,6 @@ class RandomTermsTest {
             case HAND_IN, HAND_IN_OTHER_WEEK, RENAME, CORRECT_ID -> ledger.roster.contains(cell.learner());
             // The folder keeps Moodle's worksheets, and with them their students.
             case LEAVE_OR_RETURN, FORGET_ROSTER -> site != MadeUpSite.MOODLE;
-            case RESCALE -> !ledger.toRescale(cell.exercise()).isEmpty();
-            case COMMENT, CONFIRM -> ledger.points(cell) <= ledger.now(cell).max();
             default -> true;
         };
     }
@@ -160,6 +161,7 @@ class RandomTermsTest {
         steps.add(action + " " + cell.learner() + " " + cell.exercise());
         TAKEN.add(action);
         Map<Cell, List<Integer>> before = shares();
+        wasAsked = false;
         switch (action) {
             case HAND_IN -> handIn(cell);
             case HAND_IN_OTHER_WEEK ->
@@ -192,10 +194,6 @@ class RandomTermsTest {
                 post("undo", find("id=\"undo\" value=\"(\\d+)", served.get("")));
                 ledger.undo();
             }
-            case RESCALE -> {
-                post("rescale", find("class=\"rescale\" value=\"(" + id(cell) + ")\"", served.get("")));
-                ledger.rescale(cell.exercise());
-            }
             case EXTEND -> ledger.extensions.put(cell.learner(), 1 + random.nextInt(5));
             case REWEIGHT -> ledger.maxima.put(cell.exercise(), anyOf(List.of(500, 1000, 2000)));
             case LEAVE_OR_RETURN -> {
@@ -223,6 +221,7 @@ class RandomTermsTest {
         } else {
             writeTeachersFiles();
         }
+        answerInPage();
         compare();
         long differing = shares().entrySet().stream()
                 .filter(each ->
@@ -230,11 +229,29 @@ class RandomTermsTest {
                 .count();
         boolean isByFile = List.of(Action.EXTEND, Action.REWEIGHT, Action.LEAVE_OR_RETURN, Action.EDIT_BY_HAND)
                 .contains(action);
-        if (isByFile && differing > 0) {
+        if (isByFile && differing > 0 && !wasAsked) {
             assertThat(served.get(""))
                     .as("the number of differences")
                     .contains("nothing new was handed in: " + differing + ".");
         }
+    }
+
+    private void answerInPage() throws Exception {
+        for (List<Question> open = served.questions(); !open.isEmpty(); open = served.questions()) {
+            wasAsked = true;
+            String answer = truth.to(open.subList(0, 1), key -> find("^(ana|ben|cy|dee)", key))
+                    .values()
+                    .iterator()
+                    .next();
+            HttpResponse<String> reply = served.answer(open.get(0).id(), answer);
+            assertThat(reply.statusCode()).as(reply.body()).isEqualTo(200);
+        }
+    }
+
+    private Path writeDownload(Week of, String name) throws IOException {
+        Path download = files.writeDownload(of, name);
+        weekOfDownload.put(download, of);
+        return download;
     }
 
     private Map<Cell, List<Integer>> shares() {
@@ -255,30 +272,18 @@ class RandomTermsTest {
         day = Math.min(28, Math.max(day, week.dueDay() - 3) + random.nextInt(4));
         solve(cell);
         ledger.upload(cell.learner(), week, day);
-        // Where most of the class works ahead, only its name shows which week a download is of.
-        Collection<TermLedger.Upload> ofFirst =
-                ledger.download(TermLedger.FIRST).values();
-        boolean hasNames = random.nextBoolean()
-                || 2
-                                * ofFirst.stream()
-                                        .filter(each -> each.files().containsKey("first-watch"))
-                                        .count()
-                        > ofFirst.size();
+        boolean hasNames = random.nextBoolean();
         Map<Week, Path> downloads = new LinkedHashMap<>();
         for (Week each : random.nextInt(3) == 0 ? ledger.gradedWeeks() : List.of(week)) {
-            downloads.put(each, files.writeDownload(each, hasNames ? each.name() : "submissions-" + each.dueDay()));
+            downloads.put(each, writeDownload(each, hasNames ? each.name() : "submissions-" + each.dueDay()));
         }
         served.given = List.copyOf(downloads.values());
-        served.asOf = Optional.of(Instant.parse("2097-03-%02dT13:00:00Z".formatted(day)))
-                .filter(any -> random.nextBoolean());
+        served.now = Instant.parse("2097-03-%02dT13:00:00Z".formatted(day));
+        served.asOf = Optional.of(served.now).filter(any -> random.nextBoolean());
         Map<Path, String> before = outputs();
         try {
             grade();
-            if (hasNames || site != MadeUpSite.MOODLE) {
-                return;
-            }
-            // The times that have shown the week are in the worksheet, which later steps change.
-            compare();
+            return;
         } catch (GradeRequest.UnclearException e) {
             assertThat(hasNames)
                     .as("the downloads are named after their assignments")
@@ -301,7 +306,11 @@ class RandomTermsTest {
                         .map(each -> "zookeeper/" + each)
                         .toList();
         ledger.restart();
-        ClassScores scores = served.serve().scores();
+        truth.note(
+                served.serve().scores(),
+                path -> ledger.download(weekOfDownload.get(path)).values());
+        answerInPage();
+        ClassScores scores = served.scores();
         assertThat(scores.needsManualReview() || scores.changes().hasPendingLosses())
                 .as("exit code 2")
                 .isEqualTo(ledger.cells().stream().anyMatch(ledger::hasChanged));
@@ -309,7 +318,7 @@ class RandomTermsTest {
 
     private void nameWrongAssignment() throws Exception {
         served.close();
-        served.given = List.of(files.writeDownload(week, "submissions"));
+        served.given = List.of(writeDownload(week, "submissions"));
         served.asOf = Optional.empty();
         served.exercises = TermLedger.EXERCISES.stream()
                 .filter(each -> !week.exercises().contains(each))
@@ -436,7 +445,7 @@ class RandomTermsTest {
                     .isEqualTo(total);
             // An empty cell would erase a grade, except in Moodle's worksheet.
             boolean hasRow = ledger.roster.contains(learner)
-                    && (site == MadeUpSite.MOODLE || !siteCells(learner).matches(",*"));
+                    && (site == MadeUpSite.MOODLE || siteCells(learner).matches("[^,]+(,[^,]+)*"));
             String cells =
                     site == MadeUpSite.MOODLE ? "(?m)^Participant \\d+,%s[^,]*,([^,]*)" : "(?m)^%s(?:[^,]*,){5}(.*)";
             assertThat(Pattern.compile(cells.formatted(learner))
@@ -466,10 +475,7 @@ class RandomTermsTest {
                 ledger.now(cell).latest().isPresent() || ledger.setPoints(cell).isPresent();
         int due = ledger.dueDay(learner, column);
         boolean isDue = served.asOf.isEmpty() ? due == column.dueDay() : day > due;
-        boolean exceedsMaximum = cells.stream()
-                .anyMatch(cell -> ledger.points(cell) > ledger.now(cell).max());
-        if (exceedsMaximum
-                || !(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
+        if (!(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
             return "";
         }
         int points = cells.stream().mapToInt(ledger::points).sum();
@@ -485,7 +491,6 @@ class RandomTermsTest {
         assertThat(attempt.contains("changed"))
                 .as("warning in attempts.csv for %s", cell)
                 .isEqualTo(ledger.hasChanged(cell));
-
         String card = find("(?s)<h2 id=\"zookeeper-" + cell.exercise() + "\"(.*?)</section>", feedback);
         assertThat(card).contains(">" + points + " of " + max + " points", ledger.comment(cell));
         assertThat(card.contains("Your teacher:"))

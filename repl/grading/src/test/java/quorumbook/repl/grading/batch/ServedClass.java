@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.roster.Roster;
@@ -46,6 +48,13 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     Optional<Instant> asOf = Optional.empty();
     List<String> formats = List.of();
     List<Integer> withdrawn = List.of();
+    /** The time of a run that names its exercises. */
+    Instant now = Instant.parse("2026-03-20T00:00:00Z");
+    /** For the next run only, as on a command line. */
+    final Map<String, String> answers = new HashMap<>();
+    /** Most tests have no export from Canvas, which would say what its assignments are. */
+    final Map<String, String> standingAnswers = new HashMap<>(Map.of("column", "new"));
+
     boolean acceptsChanges;
     boolean isOneSubmissionPerPath;
     private GradeRun run;
@@ -86,7 +95,8 @@ final class ServedClass implements GradeOptions, AutoCloseable {
                                 .toList(),
                         false),
                 Optional.of(1L),
-                asOf,
+                asOf.isEmpty(),
+                asOf.orElse(now),
                 acceptsChanges);
     }
 
@@ -104,16 +114,38 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     GradeRun.Finished serve() throws Exception {
         GradeRun.Finished finished = grade();
         server = new MarkingServer(run, this, finished, store);
+        answerAboutColumns();
         return finished;
     }
 
     GradeRun.Finished grade() throws Exception {
         close();
-        run = GradeRun.read(request(BOOK), new NoClasses(), new SilentListener());
+        Questions.Given typed = new Questions.Given(Map.copyOf(answers), standingAnswers);
+        answers.clear();
+        run = GradeRun.read(request(BOOK), typed, new NoClasses(), new SilentListener());
+        run.requireAnswersForNewImports();
 
         store = Store.open(out);
         ReceiptResultStore ledger = new ReceiptResultStore(store, BOOK, "container", Duration.ofMinutes(5));
         return run.grade(new FakeJudge(ledger), List.of()).orElseThrow();
+    }
+
+    /** The points as the page has them now. */
+    ClassScores scores() throws Exception {
+        get("");
+        return server.scores();
+    }
+
+    List<Question> questions() throws Exception {
+        answerAboutColumns();
+        return scores().questions();
+    }
+
+    /** The page asks about a site that no run was told to export for. */
+    private void answerAboutColumns() throws Exception {
+        if (!formats.contains("canvas") && get("").contains("<code>new</code>")) {
+            answer("column", "new");
+        }
     }
 
     List<String> doubts() {
@@ -135,6 +167,10 @@ final class ServedClass implements GradeOptions, AutoCloseable {
                         .POST(HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
+    }
+
+    HttpResponse<String> answer(String id, String value) throws Exception {
+        return post("answer", JsonMapper.shared().writeValueAsString(Map.of("id", id, "value", value)));
     }
 
     String screen(String exercise, String learner) throws Exception {

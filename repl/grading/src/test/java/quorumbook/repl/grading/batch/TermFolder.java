@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.AtomicFiles;
@@ -15,6 +17,9 @@ import quorumbook.repl.grading.batch.TermLedger.Week;
 final class TermFolder {
     final Map<String, String> names = new HashMap<>();
     final Map<String, Integer> studentIds = new HashMap<>();
+    /** The learners whose extension has a name that fits nobody. */
+    final Set<String> misspelled = new HashSet<>();
+
     private final Map<String, String> keys = new HashMap<>();
     private final TermLedger ledger;
     private final MadeUpSite site;
@@ -36,7 +41,7 @@ final class TermFolder {
 
     Path writeDownload(Week week, String name) throws IOException {
         Path folder = served.submissions.resolve(name);
-        site.write(folder, ledger.download(week).values(), names::get);
+        site.write(folder, ledger.download(week).values(), names::get, 0);
         ledger.download(week).keySet().forEach(each -> keys.putIfAbsent(each, site.key(each, names.get(each))));
         return folder;
     }
@@ -81,7 +86,11 @@ final class TermFolder {
     private String assignment(Week week) {
         String extensions = ledger.extensions.entrySet().stream()
                 .map(each -> "%s: '2097-03-%02d 23:59'"
-                        .formatted(studentIds.get(each.getKey()), week.dueDay() + each.getValue()))
+                        .formatted(
+                                misspelled.contains(each.getKey())
+                                        ? each.getKey() + " able"
+                                        : studentIds.get(each.getKey()),
+                                week.dueDay() + each.getValue()))
                 .collect(Collectors.joining(", "));
         return "- {name: %s, exercises: %s, due: '2097-03-%02d 23:59 UTC', late: 10%% per day, extensions: {%s}}"
                 .formatted(week.name(), week.exercises(), week.dueDay(), extensions);

@@ -34,7 +34,6 @@ final class TermLedger {
     /** In days, by learner and week. */
     private final Map<List<Object>, Integer> extensionsOnSite = new HashMap<>();
 
-    private final boolean siteHasTimes;
     private final Map<String, Map<String, Text>> workbooks = new HashMap<>();
     private final List<Upload> uploads = new ArrayList<>();
     private final Set<Cell> savedInPage = new HashSet<>();
@@ -55,8 +54,11 @@ final class TermLedger {
 
     record Text(int number, int passesOfFive) {}
 
-    /** @param team empty for one learner's own work */
-    record Upload(int number, String learner, String team, Week week, int day, Map<String, Text> files) {
+    /**
+     * @param file the number of the upload that first had this file, which Canvas lets a student hand in again
+     * @param team empty for one learner's own work
+     */
+    record Upload(int number, int file, String learner, String team, Week week, int day, Map<String, Text> files) {
         List<String> members() {
             return LEARNERS.stream()
                     .filter(each -> each.equals(learner) || TEAMS.get(each).equals(team))
@@ -70,10 +72,6 @@ final class TermLedger {
 
     private record Edit(Cell cell, Optional<Note> before, Optional<Note> after) {}
 
-    TermLedger(boolean siteHasTimes) {
-        this.siteHasTimes = siteHasTimes;
-    }
-
     void solve(Cell cell, Text text) {
         workbooks.computeIfAbsent(cell.learner(), any -> new TreeMap<>()).put(cell.exercise(), text);
     }
@@ -81,7 +79,18 @@ final class TermLedger {
     /** It has everything that the learner has solved so far. */
     void upload(String learner, Week week, int day) {
         String team = hasTeams && week.equals(SECOND) ? TEAMS.get(learner) : "";
-        uploads.add(new Upload(uploads.size(), learner, team, week, day, new TreeMap<>(workbooks.get(learner))));
+        uploads.add(new Upload(
+                uploads.size(), uploads.size(), learner, team, week, day, new TreeMap<>(workbooks.get(learner))));
+    }
+
+    /** Hands in the files of an earlier upload. */
+    void uploadAgain(Upload earlier, Week week, int day) {
+        uploads.add(new Upload(
+                uploads.size(), earlier.file(), earlier.learner(), earlier.team(), week, day, earlier.files()));
+    }
+
+    int daysLate(String learner, Upload upload) {
+        return Math.max(0, upload.day() - dueDay(learner, upload.week()));
     }
 
     void extendOnSite(String learner, Week week, int days) {
@@ -108,7 +117,11 @@ final class TermLedger {
     /** An extension is under a student id, which only the roster has. */
     int dueDay(String learner, Week week) {
         int inTerm = roster.contains(learner) ? extensions.getOrDefault(learner, 0) : 0;
-        return week.dueDay() + Math.max(inTerm, extensionsOnSite.getOrDefault(List.of(learner, week), 0));
+        return Math.max(week.dueDay() + inTerm, dueDayOnSite(learner, week));
+    }
+
+    int dueDayOnSite(String learner, Week week) {
+        return week.dueDay() + extensionsOnSite.getOrDefault(List.of(learner, week), 0);
     }
 
     boolean isFromPage(Cell cell) {
@@ -128,16 +141,13 @@ final class TermLedger {
     /** The best of the last punctual version and the last one of each late day counts. A late day costs a tenth. */
     Seen now(Cell cell) {
         Optional<Text> latest = Optional.empty();
-        int due = dueDay(cell.learner(), cell.week());
         int max = maxima.get(cell.exercise());
         Map<Integer, Integer> pointsByDaysLate = new HashMap<>();
         for (Upload upload : uploads) {
             Text text = upload.files().get(cell.exercise());
             if (upload.members().contains(cell.learner()) && upload.week().equals(cell.week()) && text != null) {
-                int daysLate = siteHasTimes ? Math.max(0, upload.day() - due) : upload.isMarkedLate() ? 1 : 0;
-                boolean isExcused = !siteHasTimes && due > cell.week().dueDay();
-                pointsByDaysLate.put(
-                        daysLate, max * text.passesOfFive() / 5 * (isExcused ? 10 : Math.max(0, 10 - daysLate)) / 10);
+                int daysLate = daysLate(cell.learner(), upload);
+                pointsByDaysLate.put(daysLate, max * text.passesOfFive() / 5 * Math.max(0, 10 - daysLate) / 10);
                 latest = Optional.of(text);
             }
         }
@@ -148,8 +158,12 @@ final class TermLedger {
         return Optional.ofNullable(notes.get(cell));
     }
 
+    /** A mark keeps its share of the maximum. */
     OptionalInt setPoints(Cell cell) {
-        return note(cell).map(Note::points).orElse(OptionalInt.empty());
+        return note(cell).stream()
+                .flatMapToInt(note -> note.points().stream().map(each -> (int)
+                        Math.round(1.0 * each * now(cell).max() / note.seen().max())))
+                .findAny();
     }
 
     int points(Cell cell) {
@@ -169,8 +183,15 @@ final class TermLedger {
                                 && each.files().containsKey(cell.exercise()));
     }
 
+    /** A mark with points is a question instead. */
     boolean hasChanged(Cell cell) {
-        return note(cell).filter(note -> !note.seen().equals(now(cell))).isPresent();
+        Seen now = now(cell);
+        return note(cell)
+                .filter(note -> note.points().isEmpty())
+                .map(Note::seen)
+                .filter(seen -> !seen.latest().equals(now.latest())
+                        || seen.byGrader() * now.max() != now.byGrader() * seen.max())
+                .isPresent();
     }
 
     void save(List<Cell> cells, OptionalInt points, String comment) {
@@ -194,28 +215,6 @@ final class TermLedger {
     void deleteByHand(Cell cell) {
         savedInPage.remove(cell);
         notes.remove(cell);
-    }
-
-    List<Cell> toRescale(String exercise) {
-        return cells().stream()
-                .filter(cell -> cell.exercise().equals(exercise) && notes.containsKey(cell))
-                .filter(cell -> notes.get(cell).seen().max() != now(cell).max())
-                .toList();
-    }
-
-    void rescale(String exercise) {
-        List<Edit> edits = new ArrayList<>();
-        for (Cell cell : toRescale(exercise)) {
-            Note old = notes.get(cell);
-            double factor = (double) now(cell).max() / old.seen().max();
-            OptionalInt points = old.points().stream()
-                    .map(each -> (int) Math.round(each * factor))
-                    .findAny();
-            Seen seen = new Seen(
-                    old.seen().latest(), now(cell).max(), (int) (old.seen().byGrader() * factor));
-            edits.add(change(cell, Optional.of(new Note(points, old.comment(), seen))));
-        }
-        history.push(edits);
     }
 
     int undoable() {

@@ -1,5 +1,7 @@
 package quorumbook.repl.grading.batch;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.io.AtomicFiles;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.rubric.Score;
 
 /** A term of three weeks with one exercise each: tree, acl and sync. They were due on the 2nd, 9th and 16th of March 2026. */
@@ -82,6 +85,25 @@ abstract class WeeklyClass {
                 .flatMap(List::stream)
                 .toList()
                 .toString();
+    }
+
+    /** The ids of the open questions. */
+    List<String> questions() {
+        return last.written().questions().stream().map(Question::id).toList();
+    }
+
+    /** @param answers each as {@code ID=ANSWER} */
+    void answer(String... answers) throws Exception {
+        for (String each : answers) {
+            served.answers.put(each.split("=", 2)[0], each.split("=", 2)[1]);
+        }
+        gradeWithoutDownload();
+        assertThat(last.unusedAnswers()).isEmpty();
+    }
+
+    /** For a test that is not about times. */
+    void takeUndatedWorkAsPunctual() {
+        served.standingAnswers.put("late", "0");
     }
 
     String exported(String file) throws IOException {

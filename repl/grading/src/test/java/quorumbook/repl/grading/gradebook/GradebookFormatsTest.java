@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import quorumbook.repl.grading.facts.Question;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Identity.Site;
 import quorumbook.repl.grading.intake.Learners;
@@ -29,10 +31,13 @@ import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
+import quorumbook.repl.grading.rubric.Total;
+import quorumbook.repl.grading.term.Term;
 
 class GradebookFormatsTest {
     private static final String TREE = "zookeeper/tree";
     private static final String LOCK = "zookeeper/lock";
+    private static final Rubric RUBRIC = Rubric.defaults(Map.of());
     private static final String CANVAS = """
             Student,ID,SIS User ID,SIS Login ID,Section
             "O'Neil, Zoé",1,007123,zoneil,A
@@ -45,31 +50,29 @@ class GradebookFormatsTest {
 
     private final Map<String, Identity> learners = new HashMap<>();
     private final List<AttemptResult> results = new ArrayList<>();
+    private final Map<String, String> answers = new HashMap<>(Map.of("column", "new"));
     private Optional<Roster> roster = Optional.empty();
 
     @Test
-    void canvasGetsIdsAndNoRowWithoutPointsAndIsToldOfEmptyCells() throws IOException {
+    void canvasGetsIdsAndNoRowWithAnEmptyCell() throws IOException {
         roster(CANVAS);
         add(Site.CANVAS, "oneilzoe", "1", twoOfThree("z", TREE), nothing("z", LOCK));
         add(Site.CANVAS, "张伟", "2", passed("w", TREE), unreadable("w", LOCK));
 
-        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE, LOCK);
+        GradebookFile written = write(new CanvasCsv(), TREE, LOCK);
 
-        assertThat(Files.readAllLines(written.file()))
+        assertThat(lines(written))
                 .containsExactly(
                         "Student,ID,SIS User ID,SIS Login ID,Section,zookeeper/tree,zookeeper/lock,Quorumbook total",
                         "Points Possible,,,,,10.00,10.00,20.00",
-                        "\"O'Neil, Zoé\",1,007123,zoneil,A,6.67,0.00,6.67",
-                        "张伟,2,,wei,A,10.00,,");
-        assertThat(written.warnings()).singleElement().asString().contains("An empty cell erases", "张伟");
+                        "\"O'Neil, Zoé\",1,007123,zoneil,A,6.67,0.00,6.67");
+        assertThat(written.leftOut()).containsExactly("张伟");
         assertThat(written.notes())
-                .containsExactly(
-                        "An assignment that exists in Canvas must have our maximum: zookeeper/tree 10, zookeeper/lock 10, Quorumbook total 20.",
-                        "Students without an upload have no row. Enter their 0 on the site: Late, Lee.");
+                .containsExactly("Students without an upload have no row. Enter their 0 on the site: Late, Lee.");
     }
 
     @Test
-    void canvasKeepsAnExcusedAndAGradeThatWeLackAndNamesOneThatIsReplaced() throws IOException {
+    void canvasKeepsAnExcusedAndAGradeThatWeLackAndOneThatDiffersUntilTheTeacherReplacesIt() throws IOException {
         roster("""
                 Student,ID,SIS User ID,SIS Login ID,Section,Tree (77),Lock (78)
                 Points Possible,,,,,10.00,10.00
@@ -80,15 +83,33 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "ana", "1", passed("a", TREE), passed("a", LOCK));
         add(Site.CANVAS, "ben", "2", unreadable("b", TREE), nothing("b", LOCK));
 
-        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE, LOCK);
-
         assertThat(grades().entries()).hasSize(2);
-        assertThat(Files.readAllLines(written.file()))
-                .endsWith("Ana,1,,ana,A,EX,10.00,20.00", "Ben,2,,ben,A,3.00,0.00,");
-        assertThat(written.warnings().toString())
-                .contains(
-                        "Ana (4 on the site, 10 in this file); Ben (5 on the site, 0 in this file)",
-                        "Ana (EX); Ben (3.00)");
+        assertThat(lines(write(new CanvasCsv(), TREE))).hasSize(2);
+        GradebookFile lock = write(new CanvasCsv(), LOCK);
+        assertThat(lines(lock)).hasSize(2);
+        assertThat(lock.questions())
+                .extracting(Question::id)
+                .containsExactly("site/zookeeper-lock/a", "site/zookeeper-lock/b");
+
+        answers.putAll(Map.of("site", "keep", "site/zookeeper-lock/a", "replace"));
+        assertThat(lines(write(new CanvasCsv(), LOCK))).hasSize(3).endsWith("Ana,1,,ana,A,10.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Tree: the basics (77), ''", "Tree - part one (77), ''", "Homework on the tree (77), 77"})
+    void aLongerTitleInCanvasIsRecognizedOrAskedFor(String heading, String answer) throws IOException {
+        roster(
+                "Student,ID,SIS User ID,SIS Login ID,Section,%s,Quiz (78)\nPoints Possible,,,,,100.00,5.00\nAna,1,,ana,A,,\nCy,3,,cy,A,EX,\n"
+                        .formatted(heading));
+        add(Site.CANVAS, "ana", "1", passed("a", TREE));
+        add(Site.CANVAS, "cy", "3", passed("c", TREE));
+        answers.clear();
+        if (!answer.isEmpty()) {
+            assertThat(write(new CanvasCsv(), TREE).exported()).isEmpty();
+            answers.put("column/tree", answer);
+        }
+
+        assertThat(lines(write(new CanvasCsv(), TREE))).hasSize(3).endsWith("Ana,1,,ana,A,100.00");
     }
 
     @Test
@@ -96,9 +117,9 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "=Points Possible", "1", passed("z", TREE));
         add(Site.NONE, "ben", "", passed("ben", TREE));
 
-        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE);
+        GradebookFile written = write(new CanvasCsv(), TREE);
 
-        assertThat(Files.readAllLines(written.file())).hasSize(3).endsWith("'=points possible,1,,,,10.00");
+        assertThat(lines(written)).hasSize(3).endsWith("'=points possible,1,,,,10.00");
         assertThat(written.warnings()).singleElement().asString().endsWith("no id for the site: ben.");
     }
 
@@ -112,8 +133,7 @@ class GradebookFormatsTest {
         add(Site.CANVAS, "latelee", "3", nothing("latelee", TREE), passed("latelee", LOCK));
 
         assertThat(grades().entries()).hasSize(3);
-        assertThat(Files.readAllLines(write(new CanvasCsv(), TREE, LOCK).file()))
-                .endsWith("\"Late, Lee\",3,,lee,B,10.00,10.00,20.00");
+        assertThat(lines(write(new CanvasCsv(), TREE, LOCK))).endsWith("\"Late, Lee\",3,,lee,B,10.00,10.00,20.00");
     }
 
     @Test
@@ -156,9 +176,9 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Zoé ONeil", "7", twoOfThree("z", TREE));
         add(Site.MOODLE, "张伟", "8", unreadable("w", TREE));
 
-        GradebookFormat.WrittenFile written = writeWorksheet();
+        GradebookFile written = writeWorksheet();
 
-        assertThat(Files.readAllLines(written.file()))
+        assertThat(lines(written))
                 .containsExactly(
                         "ID,Vollständiger Name,Bewertung,Zuletzt geändert (Bewertung)",
                         "Teilnehmer/in7,Zoé O'Neil,66.70,-",
@@ -177,9 +197,9 @@ class GradebookFormatsTest {
                 """.formatted(possible));
         add(Site.CANVAS, "zoe", "1", twoOfThree("z", TREE));
 
-        GradebookFormat.WrittenFile written = write(new CanvasCsv(), TREE);
+        GradebookFile written = write(new CanvasCsv(), TREE);
 
-        assertThat(Files.readAllLines(written.file()))
+        assertThat(lines(written))
                 .containsExactly(
                         "Student,ID,SIS User ID,SIS Login ID,Section,Tree (77)",
                         "Points Possible,,,,," + maximum,
@@ -200,9 +220,9 @@ class GradebookFormatsTest {
         add(Site.MOODLE, "Ana", "7", nothing("a", TREE));
         add(Site.MOODLE, "Ben", "8", passed("b", TREE));
 
-        GradebookFormat.WrittenFile written = writeWorksheet();
+        GradebookFile written = writeWorksheet();
 
-        assertThat(Files.readAllLines(written.file())).contains("Teilnehmer/in7,Ana,0.00,2097-03-05 14:20");
+        assertThat(lines(written)).contains("Teilnehmer/in7,Ana,0.00,2097-03-05 14:20");
         assertThat(written.warnings())
                 .singleElement()
                 .asString()
@@ -214,7 +234,7 @@ class GradebookFormatsTest {
         roster("First name,Last name,ID number,Email address\nZoé,O'Neil,007123,\nLee,Late,8,lee@example.org\n");
         add(Site.MOODLE, "Zoé ONeil", "7", passed("z", TREE));
 
-        assertThat(Files.readAllLines(write(new MoodleCsv(), TREE).file()))
+        assertThat(lines(write(new MoodleCsv(), TREE)))
                 .containsExactly("ID number,Full name,zookeeper/tree", "007123,Zoé O'Neil,10.00");
     }
 
@@ -237,7 +257,10 @@ class GradebookFormatsTest {
         add(Site.NONE, "007123", "", twoOfThree("007123", TREE));
         add(Site.NONE, "张伟", "", unreadable("张伟", TREE));
 
-        try (ZipFile file = new ZipFile(write(new Spreadsheet(), TREE).file().toFile())) {
+        try (ZipFile file = new ZipFile(Files.write(
+                        folder.resolve("grades.xlsx"),
+                        write(new Spreadsheet(), TREE).content())
+                .toFile())) {
             assertThat(part(file, "xl/sharedStrings.xml")).contains(">=1+1<", ">007123<", "zookeeper/tree is open: ");
             assertThat(part(file, "xl/worksheets/sheet1.xml"))
                     .doesNotContain("<f>", "r=\"E3\"", "r=\"F3\"")
@@ -280,23 +303,40 @@ class GradebookFormatsTest {
         return new Entries(
                         results,
                         People.of(new Learners(learners, Map.of()), learners.keySet(), roster),
-                        Scoring.of(Rubric.defaults(Map.of())))
+                        new Scoring(
+                                RUBRIC,
+                                Term.NONE,
+                                latest -> RUBRIC.scored(latest.get(0)),
+                                (person, scored) -> List.of(),
+                                Questions.withoutAnswers()))
                 .withoutMarks();
     }
 
-    private GradebookFormat.WrittenFile write(GradebookFormat format, String... exercises) throws IOException {
+    private GradebookFile write(GradebookFormat format, String... exercises) throws IOException {
         assertThat(format.refusal(roster, learners.values())).isEmpty();
-        return format.write(
-                folder, grades(), new GradebookFormat.Exercises(List.of(exercises), List.of(exercises), List.of()));
+        return format.file(
+                "gradebook",
+                grades(),
+                new GradebookFormat.Exercises(List.of(exercises), List.of(exercises), List.of()),
+                onSite());
     }
 
-    private GradebookFormat.WrittenFile writeWorksheet() throws IOException {
+    private SiteGrades onSite() {
+        return new SiteGrades(folder, new Questions(Map.of(), new Questions.Given(answers, Map.of())));
+    }
+
+    private static List<String> lines(GradebookFile file) {
+        return new String(file.content(), StandardCharsets.UTF_8).lines().toList();
+    }
+
+    private GradebookFile writeWorksheet() throws IOException {
         List<MoodleWorksheet.Line> lines = grades().entries().stream()
                 .map(each -> new MoodleWorksheet.Line(
                         MoodleRow.of(each.student().orElseThrow(), Instant.EPOCH), each, false))
                 .toList();
-        return new MoodleWorksheet(roster.orElseThrow(), lines, List.of(), List.of(TREE), BigDecimal.TEN)
-                .write(folder.resolve("worksheet.csv"));
+        return new MoodleWorksheet(
+                        roster.orElseThrow(), lines, List.of(), new Total("tree", List.of(TREE)), BigDecimal.TEN)
+                .file("worksheet.csv", onSite());
     }
 
     private static AttemptResult passed(String learner, String exercise) {

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -47,7 +49,9 @@ class IntakeTest {
         assertThat(intake.exercises()).containsOnlyKeys(TREE);
         assertThat(intake.exercises().get(TREE))
                 .isEqualTo(new SubmittedAnswer.Text(
-                        "zk create /app v1\n", "fc276281fc5c7fdccbf4b9f6ae7b529d7aa09d259c37c4fbd7de477d81784de1"));
+                        "zk create /app v1\n",
+                        "fc276281fc5c7fdccbf4b9f6ae7b529d7aa09d259c37c4fbd7de477d81784de1",
+                        Map.of()));
         assertThat(intake.remarks()).isEmpty();
     }
 
@@ -126,9 +130,7 @@ class IntakeTest {
 
         write("submission/zookeeper/tree.jsh", "other");
         assertThat(text(opened(folder, BOTH), TREE)).isEqualTo("1");
-        assertThat(opened(folder, BOTH).remarks())
-                .containsExactly(
-                        "For zookeeper/tree, zookeeper/tree.jsh is taken, and not submission/zookeeper/tree.jsh.");
+        assertThat(rivals(opened(folder, BOTH))).containsExactly("zookeeper/tree.jsh", "submission/zookeeper/tree.jsh");
     }
 
     @Test
@@ -155,15 +157,14 @@ class IntakeTest {
     }
 
     @Test
-    void namesTheVersionThatIsNotTaken() throws IOException {
+    void keepsEachDifferentFileForAnExercise() throws IOException {
         write("zookeeper/tree.jsh", "wrong");
         write("zookeeper/tree (1).jsh", "right");
 
         Intake intake = opened(folder, BOTH);
 
         assertThat(text(intake, TREE)).isEqualTo("wrong");
-        assertThat(intake.remarks())
-                .containsExactly("For zookeeper/tree, zookeeper/tree.jsh is taken, and not zookeeper/tree (1).jsh.");
+        assertThat(rivals(intake)).containsExactly("zookeeper/tree.jsh", "zookeeper/tree (1).jsh");
     }
 
     @ParameterizedTest
@@ -360,16 +361,15 @@ class IntakeTest {
     }
 
     @Test
-    void saysThatAZipBesideWhatSubmitHasWrittenIsNotOpened() throws IOException {
+    void aZipBesideWhatSubmitHasWrittenComesSecond() throws IOException {
         write("submission/zookeeper/tree.jsh", "1");
         Zips.zip().with("zookeeper/tree.jsh", "2").at(folder.resolve("submission.zip"));
 
         Intake intake = opened(folder, BOTH);
 
         assertThat(text(intake, TREE)).isEqualTo("1");
-        assertThat(intake.remarks())
-                .containsExactly(
-                        "For zookeeper/tree, submission/zookeeper/tree.jsh is taken, and not submission.zip/zookeeper/tree.jsh.");
+        assertThat(rivals(intake))
+                .containsExactly("submission/zookeeper/tree.jsh", "submission.zip/zookeeper/tree.jsh");
     }
 
     @Test
@@ -570,5 +570,9 @@ class IntakeTest {
         return Intakes.ofSingleSubmissions(List.of(submission), exercises, BOTH, KnownLearners.NONE)
                 .learners()
                 .get(0);
+    }
+
+    private static Set<String> rivals(Intake intake) {
+        return ((SubmittedAnswer.Text) intake.exercises().get(TREE)).rivals().keySet();
     }
 }

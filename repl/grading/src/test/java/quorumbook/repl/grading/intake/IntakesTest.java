@@ -168,9 +168,6 @@ class IntakesTest {
 
         assertThat(intakes.learners()).extracting(Intake::learner).containsExactly("erin");
         assertThat(intakes.learners().get(0).exercises().values()).hasOnlyElementsOfType(SubmittedAnswer.Text.class);
-        assertThat(intakes.learners().get(0).remarks())
-                .containsExactly(
-                        "For zookeeper/tree, zookeeper/tree.jsh is taken, and not zookeeper/backup.zip/zookeeper/tree.jsh.");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,7 @@ class MatchingTest {
         Matching matching = Matching.of(roster(CLASS), Map.of(intake.learner(), intake.identity()));
 
         assertThat(matching.pairs()).containsExactly("key = Zoé O'Neil (line 2)");
-        assertThat(matching.remarks())
-                .containsExactly("--roster: No submission was found for 2 of 3 students: 张伟; 张伟.");
+        assertThat(matching.remarks()).containsExactly("No submission was found for 2 of 3 students: 张伟; 张伟.");
     }
 
     @Test
@@ -57,8 +57,8 @@ class MatchingTest {
                 Map.of("张伟", Identity.named("张伟"), "wei1", Identity.named("wei1"), "zo", Identity.named("zo")));
 
         assertThat(matching.matched()).containsOnlyKeys("wei1");
-        assertThat(matching.remarks())
-                .contains("--roster: 张伟 could be 张伟 (line 3) or 张伟 (line 4).", "--roster: zo matches no student.");
+        assertThat(matching.unmatched().get("张伟")).extracting(Student::line).containsExactly(3L, 4L);
+        assertThat(matching.unmatched().get("zo")).isEmpty();
     }
 
     @Test
@@ -116,12 +116,21 @@ class MatchingTest {
     }
 
     @Test
-    void aParticipantsNumberIsEnoughIfASpreadsheetHasLostTheLettersOfTheName() throws IOException {
-        Roster roster = roster("Identifier,Full name\nParticipant 1,??\n");
+    void clonesAreMatchedByTheUserNameAfterTheirSharedPrefix() throws IOException {
+        Roster roster = roster("Name,Username\nAna,ana\nAna Maria,ana-maria\nMaria,maria\nBen,ben\n");
+        Map<String, Identity> clones = Stream.of("ds-week-1-ana", "ds-week-1-ana-maria", "notes-for-ben")
+                .collect(Collectors.toMap(key -> key, Identity::named));
 
-        assertThat(Matching.of(roster, Map.of("a", new Identity("张伟", Site.MOODLE, "1", "")))
-                        .pairs())
-                .containsExactly("a = ?? (line 2)");
+        assertThat(Matching.of(roster, clones).pairs())
+                .containsExactly("ds-week-1-ana = Ana (line 2)", "ds-week-1-ana-maria = Ana Maria (line 3)");
+    }
+
+    @Test
+    void aStudentInTwoSectionsCountsOnce() throws IOException {
+        Roster roster = roster("Name,Username,Section\nAna,ana,Lecture\nAna,ana,Lab 2\n");
+
+        assertThat(Matching.of(roster, Map.of("ana", Identity.named("ana"))).pairs())
+                .containsExactly("ana = Ana (line 2)");
     }
 
     @Test
@@ -152,16 +161,6 @@ class MatchingTest {
                         .values())
                 .extracting(Student::line)
                 .isEqualTo(Stream.ofNullable(line).toList());
-    }
-
-    @Test
-    void theAdviceForASecondLaptopGivesTheWholeCell() throws IOException {
-        assertThat(Matching.of(
-                                roster("Name,Quorumbook\nAna,Ana-2\n"),
-                                Map.of("Ana", Identity.named("Ana"), "Ana-2", Identity.named("Ana-2")))
-                        .remarks()
-                        .get(0))
-                .contains("write 'Ana Ana-2' into");
     }
 
     private Roster roster(String text) throws IOException {

@@ -1,0 +1,110 @@
+package quorumbook.repl.grading.facts;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import quorumbook.repl.file.Sha256;
+
+/**
+ * An unknown fact that could change points.
+ *
+ * @param group the start of the id, which all learners with this question share, such as {@code late/week-1}
+ * @param id what the teacher types to answer it, such as {@code late/week-1/ana/2}
+ * @param key a digest of the question's kind and of all that its answer depends on. The answer is stored under it.
+ * @param text for the teacher only, because it may name other learners
+ * @param placeholder stands for an answer that is none of the choices, such as {@code DAYS}; empty if there is no such answer
+ */
+public record Question(String group, String id, String key, String text, List<Choice> choices, String placeholder) {
+    public record Choice(String value, String meaning) {}
+
+    /** Begins a question. The {@code scope}, such as an assignment's name, divides the questions of a topic into groups. */
+    public static Builder about(String topic, String... scope) {
+        return new Builder(topic, List.of(scope));
+    }
+
+    public static List<List<Question>> inGroups(List<Question> questions) {
+        return List.copyOf(questions.stream()
+                .collect(Collectors.groupingBy(Question::group, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /** The choices that all of these questions have, each with its meaning if that is the same for all. */
+    public static List<Choice> sharedChoices(List<Question> group) {
+        return group.get(0).choices.stream()
+                .filter(choice -> group.stream()
+                        .allMatch(each -> each.choices.stream().anyMatch(own -> own.value.equals(choice.value))))
+                .map(choice -> group.stream().allMatch(each -> each.choices.contains(choice))
+                        ? choice
+                        : new Choice(choice.value, ""))
+                .toList();
+    }
+
+    /** Whether the teacher means this question by that text: its id, or the start of its id up to a slash. */
+    public boolean isNamedBy(String typed) {
+        return (id + "/").startsWith(typed + "/");
+    }
+
+    /** A number can be the answer for all of a group. A student, a team or an assignment cannot. */
+    public String placeholderForAll() {
+        return placeholder.equals("DAYS") ? placeholder : "";
+    }
+
+    /** What stands for the answer in a command: the only possible answer, or a word to replace. */
+    public String answerToShow() {
+        if (!placeholder.isEmpty()) {
+            return placeholder;
+        }
+        return choices.size() == 1 ? choices.get(0).value() : "ANSWER";
+    }
+
+    public static final class Builder {
+        private static final Pattern NOT_IN_ID = Pattern.compile("[^\\p{L}\\p{M}\\p{N}_.@+]+");
+
+        private final String topic;
+        private final String group;
+        private final List<Choice> choices = new ArrayList<>();
+        private String id;
+        private String basis = "";
+        private String placeholder = "";
+
+        private Builder(String topic, List<String> scope) {
+            this.topic = topic;
+            group = appended(topic, scope);
+            id = group;
+        }
+
+        /** Keeps an id free of the characters that a shell would need quoted. */
+        private static String appended(String start, List<String> parts) {
+            return parts.stream()
+                    .map(each -> "/" + NOT_IN_ID.matcher(each).replaceAll("-"))
+                    .collect(Collectors.joining("", start, ""));
+        }
+
+        public Builder of(String... subject) {
+            id = appended(group, List.of(subject));
+            return this;
+        }
+
+        /** Stored answers are found by the texts of these values, so those must be the same in every run and release. */
+        public Builder basis(Object... values) {
+            basis = List.of(values).toString();
+            return this;
+        }
+
+        public Builder choice(String value, String meaning) {
+            choices.add(new Choice(value, meaning));
+            return this;
+        }
+
+        public Builder orAny(String word) {
+            placeholder = word;
+            return this;
+        }
+
+        public Question text(String text) {
+            return new Question(group, id, Sha256.of(topic + basis), text, List.copyOf(choices), placeholder);
+        }
+    }
+}
