@@ -70,7 +70,12 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
         boolean isOneOfSeveralWeeks = downloads.size() > 1
                 && (named.size() > 1
                         || downloads.stream()
-                                .anyMatch(each -> each.byName(request.term()).isPresent()));
+                                .anyMatch(each -> each.byName(request.term()).isPresent())
+                        || downloads.stream()
+                                        .map(this::isStoredForOtherExercises)
+                                        .distinct()
+                                        .count()
+                                > 1);
         if (byName.isEmpty() && isOneOfSeveralWeeks) {
             throw unclear(download);
         }
@@ -85,6 +90,14 @@ record AssignmentChoice(GradeRequest request, List<SiteDownload> downloads, Scop
                                         && !hasOtherDownload(each, download)))
                         .orElse(true))
                 .toList();
+    }
+
+    private boolean isStoredForOtherExercises(SiteDownload download) {
+        return scopes.imports()
+                .ofSameDownload(download.uploads())
+                .map(scopes::namedExercises)
+                .filter(exercises -> !exercises.isEmpty() && Collections.disjoint(exercises, request.namedExercises()))
+                .isPresent();
     }
 
     private boolean hasOtherDownload(Assignment assignment, SiteDownload download) {

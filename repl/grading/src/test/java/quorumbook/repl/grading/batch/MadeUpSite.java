@@ -67,15 +67,6 @@ enum MadeUpSite {
         }
     }
 
-    /** What the pages call a learner who first uploads under that name. */
-    String key(String learner, String name) {
-        return switch (this) {
-            case CANVAS -> inCanvas(name) + "_" + userId(learner);
-            case MOODLE -> name.replace(' ', '-');
-            case BLACKBOARD, GRADESCOPE -> learner;
-        };
-    }
-
     static int userId(String learner) {
         return 1 + TermLedger.LEARNERS.indexOf(learner);
     }

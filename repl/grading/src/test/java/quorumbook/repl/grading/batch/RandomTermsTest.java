@@ -374,7 +374,16 @@ class RandomTermsTest {
     }
 
     private String key(Cell cell) {
-        return files.key(cell.learner());
+        return key(cell.learner());
+    }
+
+    /** A new name on the site changes the rest of the key. */
+    private String key(String learner) {
+        try {
+            return find("(?m)^(" + learner + "[^,]*)", served.get("download/csv"));
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
     }
 
     private void mark(List<Cell> cells) throws Exception {
@@ -438,7 +447,7 @@ class RandomTermsTest {
             String total =
                     decimal(row.getValue().stream().mapToInt(ledger::points).sum());
             assertThat(find(
-                            "(?m)^" + files.key(learner) + "(?:,[^,]*){"
+                            "(?m)^" + key(learner) + "(?:,[^,]*){"
                                     + row.getValue().size() + "},([^,]*)",
                             gradebook))
                     .as("total of " + learner)
@@ -474,7 +483,7 @@ class RandomTermsTest {
         Predicate<Cell> hasPoints = cell ->
                 ledger.now(cell).latest().isPresent() || ledger.setPoints(cell).isPresent();
         int due = ledger.dueDay(learner, column);
-        boolean isDue = served.asOf.isEmpty() ? due == column.dueDay() : day > due;
+        boolean isDue = day > due || (served.asOf.isEmpty() && due == column.dueDay());
         if (!(isDue ? cells.stream().anyMatch(hasPoints) : cells.stream().allMatch(hasPoints))) {
             return "";
         }
@@ -518,8 +527,11 @@ class RandomTermsTest {
                 texts.put(
                         file,
                         Files.readString(file)
+                                .replaceFirst("(?s)(<div class=\"remark unknown warnings\".*?</div>|\\s)*</header>", "")
+                                // Only the page makes the site's file, and uses the answers about its columns.
                                 .replaceFirst(
-                                        "(?s)(<div class=\"remark unknown warnings\".*?</div>|\\s)*</header>", ""));
+                                        "(?s)\\s*(<section aria-labelledby=\"answers\".*?</section>\\s*)?(?=<section aria-labelledby=\"mistakes)",
+                                        ""));
             }
         }
         return texts;

@@ -20,7 +20,6 @@ final class TermFolder {
     /** The learners whose extension has a name that fits nobody. */
     final Set<String> misspelled = new HashSet<>();
 
-    private final Map<String, String> keys = new HashMap<>();
     private final TermLedger ledger;
     private final MadeUpSite site;
     private final ServedClass served;
@@ -35,14 +34,10 @@ final class TermFolder {
         }
     }
 
-    String key(String learner) {
-        return keys.getOrDefault(learner, names.get(learner).replace(' ', '-'));
-    }
-
     Path writeDownload(Week week, String name) throws IOException {
         Path folder = served.submissions.resolve(name);
         site.write(folder, ledger.download(week).values(), names::get, 0);
-        ledger.download(week).keySet().forEach(each -> keys.putIfAbsent(each, site.key(each, names.get(each))));
+
         return folder;
     }
 

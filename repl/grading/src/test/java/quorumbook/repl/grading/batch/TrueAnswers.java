@@ -3,6 +3,7 @@ package quorumbook.repl.grading.batch;
 import static quorumbook.repl.grading.batch.ServedClass.find;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ import quorumbook.repl.grading.imports.Import;
 /** A teacher who answers each question with what the {@link TermLedger} knows. */
 final class TrueAnswers {
     private final TermLedger ledger;
-    /** By the number of the import. */
+    /** By the number of the import. A download in which a file was only saved again has the same number. */
     private final Map<Integer, Collection<Upload>> imported = new HashMap<>();
 
     TrueAnswers(TermLedger ledger) {
@@ -31,9 +32,8 @@ final class TrueAnswers {
     void note(ClassScores scores, Function<Path, Collection<Upload>> uploadsOfDownload) {
         scores.gradeClass().addedImports().stream()
                 .filter(each -> each.kind() == Import.Kind.DOWNLOAD)
-                .forEach(each -> imported.put(
-                        each.number(),
-                        uploadsOfDownload.apply(Path.of(each.paths().get(0)))));
+                .forEach(each -> imported.computeIfAbsent(each.number(), any -> new ArrayList<>())
+                        .addAll(uploadsOfDownload.apply(Path.of(each.paths().get(0)))));
     }
 
     /** By the ids of the questions. */
@@ -86,7 +86,7 @@ final class TrueAnswers {
     private Upload upload(String importNumber, String learner) {
         return imported.get(Integer.valueOf(importNumber)).stream()
                 .filter(each -> each.members().contains(learner))
-                .findFirst()
+                .min(Comparator.comparing(Upload::number))
                 .orElseThrow();
     }
 }
