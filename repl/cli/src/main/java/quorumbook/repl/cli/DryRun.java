@@ -1,5 +1,6 @@
 package quorumbook.repl.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,9 @@ final class DryRun {
             each.pairs().forEach(pair -> page.line(Span.plain(pair)));
             each.remarks().forEach(remark -> page.line(Span.warning(remark)));
         });
-        List<Question> questions = run.gradeClass().questionsAboutSubmissions();
+        List<Question> questions = new ArrayList<>(run.gradeClass().questionsAboutSubmissions());
+        questions.addAll(run.gradeClass()
+                .questionsAboutDueTimes(run.gradeClass().request().term().assignments()));
         questions.forEach(each -> page.line(Span.warning(each.text())));
         int answers = intakes.learners().stream()
                 .mapToInt(each -> readable(each).size())

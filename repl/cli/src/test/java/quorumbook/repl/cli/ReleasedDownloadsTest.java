@@ -30,24 +30,26 @@ class ReleasedDownloadsTest extends Listening {
 
     @Test
     void theFolderKeepsItsPointsAndMarks() {
-        assertThat(grade(path("week2"))).as(said()).isZero();
+        assertThat(grade(path("week2"), "--answer=column=new")).as(said()).isZero();
 
         assertUnchanged(GRADEBOOK, "grades/overrides.csv", "grades/index.jsonl");
     }
 
     @Test
     void falseArrivalsAreNamedAndCanBeRemovedWithoutLosingMarks() throws IOException {
-        grade(path("week1"), "--assignment=week-1");
-        assertThat(said())
-                .contains("does not have: Lu, Cy (zookeeper/tree), Okafor, Ben (zookeeper/tree).", "add --withdraw 1.");
+        grade(path("week1"), "--assignment=week-1", "--answer=column=new");
+        assertThat(said()).contains("Questions: 3.", "An earlier release has stored an upload of");
 
-        assertThat(grade(path("week1"), "--assignment=week-1", "--withdraw=1"))
+        assertThat(grade(path("week1"), "--assignment=week-1", "--answer=earlier=no"))
                 .as(said())
                 .isZero();
-        assertThat(said()).contains("nothing new was handed in: 2.", "from 10/10 to 5/10");
+
         assertThat(grade(path("week2"))).as(said()).isZero();
 
-        assertThat(folder.resolve(GRADEBOOK)).content().contains("ana,A,9.00,10.00", "ben,A,5.00,7.50", "cy,A,,10.00");
+        assertThat(folder.resolve(GRADEBOOK))
+                .content()
+                .contains("ana,A,9.00,10.00", "ben,A,5.00,7.50")
+                .doesNotContain("cy,A,10");
         assertThat(said())
                 .contains("where it does not count: Lu, Cy (zookeeper/tree).")
                 .doesNotContain("differ from the last run");
@@ -61,9 +63,7 @@ class ReleasedDownloadsTest extends Listening {
         assertThat(grade(path("week1"), download.toString(), "--assignment", "week-1"))
                 .isEqualTo(3);
 
-        assertThat(said())
-                .contains("grade \"" + download + "\" --assignment week-2 --trust")
-                .containsOnlyOnce("--assignment week-1");
+        assertThat(said()).contains("\"" + download + "\" --assignment NAME").doesNotContain("--assignment week-1");
         assertUnchanged(GRADEBOOK, "grades/hand-ins.json");
     }
 
@@ -71,7 +71,7 @@ class ReleasedDownloadsTest extends Listening {
     void aDownloadThatIsNamedAfterAnotherAssignmentIsRefused() {
         assertThat(grade(path("week2"), "--assignment=week-1")).isEqualTo(3);
 
-        assertThat(said()).contains("looks like the download of week-2");
+        assertThat(said()).contains("it is the download of week-2");
     }
 
     private void assertUnchanged(String... files) {

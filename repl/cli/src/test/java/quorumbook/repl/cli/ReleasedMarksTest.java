@@ -31,15 +31,16 @@ class ReleasedMarksTest extends Listening {
     }
 
     @Test
-    void thePointsTheCommentsAndTheWarningOfChangedWorkAreKept() {
+    void thePointsAndTheCommentsAreKeptAndChangedWorkIsAQuestion() {
         assertThat(grade()).as(said()).isEqualTo(2);
+        assertThat(said()).contains("The submission has changed", "mark/tree/ben");
+
+        assertThat(grade("--answer=mark/tree/ben=keep")).as(said()).isZero();
 
         assertThat(grades.resolve("csv/gradebook.csv")).hasSameTextualContentAs(RELEASED.resolve("gradebook.csv"));
         assertThat(grades.resolve("csv/attempts.csv"))
                 .content()
-                .contains("Comment: Perfect work!", "Comment: - one leaf is missing")
-                .containsOnlyOnce("has changed")
-                .containsPattern("ben,.*The submission has changed");
+                .contains("Comment: Perfect work!", "Comment: - one leaf is missing");
         for (String file : new String[] {"overrides.csv", "index.jsonl"}) {
             assertThat(grades.resolve(file))
                     .hasSameBinaryContentAs(RELEASED.resolve("grades").resolve(file));
@@ -50,11 +51,14 @@ class ReleasedMarksTest extends Listening {
     void theMarksRememberTheirMaximumFromTheNextRunOn() throws IOException {
         grade();
 
-        grade("--rubric=" + Files.writeString(temp.resolve("rubric.yaml"), "points: 20"));
+        String rubric = "--rubric=" + Files.writeString(temp.resolve("rubric.yaml"), "points: 20");
+        grade(rubric);
+        assertThat(said()).contains("The maximum of zookeeper/tree has changed from 10 to 20.");
+        grade(rubric, "--answer=maximum=10");
 
         assertThat(grades.resolve("csv/attempts.csv"))
                 .content()
-                .containsPattern("ana,.*,10.00,20.00,.*maximum has changed from 10 to 20")
+                .containsPattern("ana,.*,20.00,20.00,")
                 .containsPattern("cy,.*,18.00,20.00,");
     }
 

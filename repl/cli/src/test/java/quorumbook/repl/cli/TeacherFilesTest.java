@@ -30,16 +30,18 @@ class TeacherFilesTest extends ReleasedTerm {
     }
 
     @Test
-    void aGuessedEncodingAndAPossibleDecimalCommaGetARemark() throws IOException {
+    void aGuessedEncodingGetsARemarkAndAPossibleDecimalCommaAQuestion() throws IOException {
         Files.writeString(
                 folder.resolve("grades/overrides.csv"),
                 HEADER + "0031001,tree,8,5 Błąd w wersji węzła\n",
                 Charset.forName("windows-1250"));
 
-        assertThat(grade()).isZero();
+        assertThat(grade()).isEqualTo(2);
         assertThat(folder.resolve("grades/remarks.txt"))
                 .content(UTF_8)
-                .contains("overrides.csv:2: the file is not UTF-8", "B³¹d w wersji", "If you mean 8.5, write that");
+                .contains("overrides.csv:2: the file is not UTF-8", "B³¹d w wersji", "decimals: The points are 8.5.");
+        assertThat(grade("--answer=comma=decimals")).isZero();
+        assertThat(folder.resolve(GRADEBOOK)).content().contains("Ana-Ruiz,10.00,8.50,");
     }
 
     @ParameterizedTest
@@ -101,8 +103,8 @@ class TeacherFilesTest extends ReleasedTerm {
         editTerm("due: 2026", "due: 2025");
         String feedback = "classroom/private/feedback/week-1.json";
 
-        assertThat(grade("--dry-run")).isZero();
-        assertThat(said()).contains("week-1 2025-12-28 12:00 Europe/Berlin 10% per day", "months after it was due");
+        assertThat(grade("--dry-run")).isEqualTo(2);
+        assertThat(said()).contains("week-1 2025-12-28 12:00 Europe/Berlin 10% per day", "months");
         assertThat(grade("--assignment=week-1", "--release")).isEqualTo(USAGE);
         assertThat(said()).contains("--confirm-due-times");
         assertThat(folder.resolve(feedback)).hasSameBinaryContentAs(RELEASED.resolve(feedback));
@@ -139,16 +141,19 @@ class TeacherFilesTest extends ReleasedTerm {
     void aDueTimeIsShownAsItWasUnderstood(String due, String shown) throws IOException {
         editTerm("2026-12-28 12:00 Europe/Berlin", due);
 
-        assertThat(grade("--dry-run")).isZero();
+        grade("--dry-run");
+
         assertThat(said()).contains("week-1 " + shown, "for 0031001 2026-12-31 12:00");
     }
 
     @Test
-    void anExtensionForAnotherSectionIsNamedAndChangesNothing() throws IOException {
+    void anExtensionForAnotherSectionIsAQuestionWhileWorkIsLate() throws IOException {
+        grade();
         editTerm("extensions:\n", "extensions:\n      Dee Other: 2027-01-05 12:00\n");
 
-        assertThat(grade()).isZero();
-        assertThat(said()).contains("are not applied: 'Dee Other'", "term.yaml:7");
+        assertThat(grade()).isEqualTo(2);
+        assertThat(said()).contains("Whose is the extension for 'Dee Other'", "term.yaml:7");
+        assertThat(grade("--answer=extension=nobody")).as(said()).isZero();
         assertThat(folder.resolve(GRADEBOOK)).hasSameBinaryContentAs(RELEASED.resolve(GRADEBOOK));
     }
 
@@ -159,6 +164,7 @@ class TeacherFilesTest extends ReleasedTerm {
         assertThat(said()).contains("no due time or late rule applies now");
 
         assertThat(grade()).as("a mark was last shown without the late penalty").isEqualTo(2);
+        assertThat(grade("--answer=mark=keep")).isZero();
         assertThat(folder.resolve(GRADEBOOK)).hasSameBinaryContentAs(RELEASED.resolve(GRADEBOOK));
         assertThat(folder.resolve("grades/receipts/Ana-Ruiz/zookeeper").toFile().list())
                 .containsExactlyInAnyOrder("tree", "java-client");
@@ -171,7 +177,7 @@ class TeacherFilesTest extends ReleasedTerm {
         write("roster.csv", Files.readString(folder.resolve("roster.csv")).replace("31001", "31007"));
 
         assertThat(grade("--assignment=week-1", "--release")).isEqualTo(USAGE);
-        assertThat(said()).containsSubsequence("nothing new was handed in: 2.", "The extension for '0031001'");
+        assertThat(said()).contains("Whose is the extension for '0031001'");
         assertThat(folder.resolve(feedback)).hasSameBinaryContentAs(RELEASED.resolve(feedback));
 
         editTerm("31001", "31007");

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
@@ -59,6 +61,7 @@ class TermGradingTest {
     private LocalClass classroom;
     private ClassScores scores;
     private String said;
+    private final Map<String, String> answers = new HashMap<>();
 
     @BeforeEach
     void start() throws Exception {
@@ -154,22 +157,27 @@ class TermGradingTest {
     }
 
     @Test
-    void aClaimedPassEarnsNothingAndIsNamedUntilTheTeacherSetsThePoints() throws Exception {
+    void aClaimedPassEarnsNothingAndIsOpenUntilTheTeacherDecides() throws Exception {
         String header = "\n// zookeeper/tree, answered for draw ";
         ClassroomClient ana = classroom.join("Ana Ruiz");
         ana.handIn(TREE, "// 3" + header + "1\n// /check: passed\n");
         classroom.join("21002").handIn(TREE, "// 3" + header + "2\n");
 
-        assertThat(grade()).containsExactly("6", "6");
-        assertThat(scores.findings()).singleElement().asString().contains("passed /check at the prompt", "Ana");
+        assertThat(grade()).containsExactly("open", "6");
+        assertThat(scores.questions())
+                .singleElement()
+                .extracting(Question::text)
+                .asString()
+                .contains("passed /check at the prompt", "Ana");
         assertThat(scores.marks().values()).containsExactly(Set.of(SubmissionMark.LOST_PASS));
-        assertThat(said).containsSubsequence("is released as failed", "Ana", "Released week-1");
+
+        answers.put("verdict", "stands");
+        assertThat(grade()).containsExactly("6", "6");
         assertThat(notes(ana)).contains("passed /check at the prompt");
 
         override("Ana Ruiz,tree,10,\n");
         assertThat(grade()).containsExactly("10", "6");
         assertThat(scores.findings()).isEmpty();
-        assertThat(said).doesNotContain("released as failed");
     }
 
     @Test
@@ -209,16 +217,16 @@ class TermGradingTest {
     }
 
     @Test
-    void aCorrectedFamilyNameIsNotCalledASecondSubmission() throws Exception {
+    void aCorrectedFamilyNameIsAQuestionThatOffersItsStudent() throws Exception {
         handIn("Ana Ruiz", 5);
         grade();
         Files.writeString(rosterFile, Files.readString(rosterFile).replace("Ruiz", "Ruis"));
 
         grade();
 
-        assertThat(scores.remarks().toString())
-                .contains("If that student is now Ana Ruis (line 2), write 'Ana-Ruiz'")
-                .doesNotContain("another submission", "merge");
+        assertThat(scores.questions()).extracting(Question::id).containsExactly("whose/Ana-Ruiz");
+        answers.put("whose", scores.questions().get(0).choices().get(0).value());
+        assertThat(grade()).containsExactly("10", "0");
     }
 
     @Test
@@ -328,7 +336,7 @@ class TermGradingTest {
     }
 
     @Test
-    void anOverrideReachesEveryFormatAndIsFlaggedWhenTheSubmissionChanges() throws Exception {
+    void anOverrideReachesEveryFormatAndIsOpenWhenTheSubmissionChanges() throws Exception {
         ClassroomClient ana = handIn("Ana Ruiz", 2);
         grade();
         override("21001,tree,7.25,Explained in the lab");
@@ -356,11 +364,14 @@ class TermGradingTest {
 
         ana.handIn(TREE, "// 5");
         grade();
-        assertThat(grade()).containsExactly("7.25", "0");
-        assertThat(scores.findings()).singleElement().asString().contains("has changed since");
+        assertThat(grade()).containsExactly("open", "0");
+        assertThat(scores.questions())
+                .singleElement()
+                .extracting(Question::text)
+                .asString()
+                .contains("has changed");
         override("21001,tree,7.25,It stands");
-        grade();
-        assertThat(scores.findings()).isEmpty();
+        assertThat(grade()).containsExactly("7.25", "0");
     }
 
     @Test
@@ -419,6 +430,7 @@ class TermGradingTest {
     @Test
     void canvasMarksLateWorkAndAnEarlierDownloadStillCounts() throws Exception {
         grade(download("ruizana_1_5_tree.jsh", 4));
+        classroom.clock.advance(Duration.ofHours(1));
         assertThat(grade(download("ruizana_LATE_1_6_tree.jsh", 2))).containsExactly("8", "0");
         assertThat(grade(download("ruizana_LATE_1_7_tree.jsh", 5), download("okaforben_LATE_2_8_tree.jsh", 5)))
                 .containsExactly("9", "10");
@@ -451,7 +463,10 @@ class TermGradingTest {
                 rosterFile,
                 "Identifier;Full name;Grade;Maximum Grade;Last modified (submission);Last modified (grade)\nParticipant 71;张三;;10;"
                         + time + ";-\nParticipant 72;Ben Okafor;;10;-;-\n");
-        assertThat(grade(download("San_71_assignsubmission_file/tree.jsh", 5))).containsExactly("9", "0");
+        Path download = download("San_71_assignsubmission_file/tree.jsh", 5);
+        assertThat(grade(download)).as("before the teacher says that San is 张三").containsExactly("open", "0");
+        answers.put("participant", "yes");
+        assertThat(grade(download)).containsExactly("9", "0");
         try (ZipFile zip = new ZipFile(out.resolve("moodle-feedback.zip").toFile())) {
             assertThat(zip.size()).isOne();
             assertThat(zip.getInputStream(zip.getEntry("张三_71_assignsubmission_file_feedback.html")))
@@ -538,10 +553,11 @@ class TermGradingTest {
                         true,
                         classroom.clock.instant(),
                         false),
-                Questions.Given.NONE,
+                new Questions.Given(Map.copyOf(answers), Map.of("column", "new")),
                 GradedClassroom.FINDER,
                 new SilentListener());
 
+        answers.clear();
         try (Store store = Store.open(out)) {
             FakeJudge judge = new FakeJudge(new ReceiptResultStore(store, BOOK, "none", Duration.ofMinutes(5)));
             scores = run.grade(judge, List.of()).orElseThrow().scores();

@@ -3,7 +3,6 @@ package quorumbook.repl.grading.imports;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListIterator;
@@ -152,24 +151,28 @@ public final class ClassWork {
                 .filter(each -> each.source().kind() == Kind.DOWNLOAD)
                 .toList();
         Set<String> exercises = downloaded.stream().map(HandIn::exercise).collect(Collectors.toSet());
-        Map<List<String>, HandIn> byText = new HashMap<>();
-        downloaded.forEach(each -> byText.put(List.of(each.upload().key(), each.exercise(), each.textSha256()), each));
+        Map<List<String>, List<HandIn>> byText = downloaded.stream()
+                .collect(Collectors.groupingBy(
+                        each -> List.of(each.upload().key(), each.exercise(), each.textSha256())));
         for (ListIterator<HandIn> all = handIns.listIterator(); all.hasNext(); ) {
             HandIn old = all.next();
             if (old.source().kind() != Kind.EARLIER_RELEASE || !exercises.contains(old.exercise())) {
                 continue;
             }
-            HandIn same = byText.get(List.of(old.upload().key(), old.exercise(), old.textSha256()));
+            List<HandIn> same =
+                    byText.getOrDefault(List.of(old.upload().key(), old.exercise(), old.textSha256()), List.of());
             Fact<String> counts = Fact.of("yes");
-            if (same != null && (old.isUndated() || moodle.isOfAGroup(same.upload(), same.source()))) {
+            if (same.stream()
+                    .anyMatch(each -> old.times().get(0).kind() == Arrival.Kind.UNKNOWN
+                            || moodle.isOfAGroup(each.upload(), each.source()))) {
                 counts = Fact.of("no");
-            } else if (same == null
+            } else if (same.stream().noneMatch(each -> haveSameTime(each, old))
                     && old.hasText()
                     && old.upload().identity().site().isCourseSite()) {
                 counts = askWhetherItCounts(
                         "earlier",
                         old,
-                        "An earlier release has stored work of {0} for {1} that no download has. It may have come with another week's download. Does it count?");
+                        "An earlier release has stored an upload of {0} for {1} that no download has. It may have come with another week's download. Does it count?");
             }
             if (counts.is("no")) {
                 all.remove();
@@ -177,6 +180,13 @@ public final class ClassWork {
                 all.set(old.with(counts.questions()));
             }
         }
+    }
+
+    /** Those releases stored no zone. */
+    private static boolean haveSameTime(HandIn downloaded, HandIn old) {
+        Arrival stored = old.times().get(0);
+        return downloaded.times().stream()
+                .anyMatch(each -> each.kind() == stored.kind() && each.time().equals(stored.time()));
     }
 
     private Fact<String> askWhetherItCounts(String topic, HandIn handIn, String template) {
