@@ -24,11 +24,14 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.gradebook.Entries;
+import quorumbook.repl.grading.gradebook.GradebookFile;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.gradebook.Scoring;
+import quorumbook.repl.grading.gradebook.SiteGrades;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.report.ReportPages;
@@ -48,6 +51,7 @@ import quorumbook.repl.grading.run.RunEvidence;
 import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.WriteFailures;
+import quorumbook.repl.grading.term.Term;
 import quorumbook.repl.proof.Answer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -96,11 +100,16 @@ class RecordedGradesTest {
                         .map(name -> name + "," + name)
                         .collect(Collectors.joining("\n", "Name,Username\n", "\n"))));
 
-        DeclaredChecks checks = DeclaredChecks.of(lab);
+        Rubric rubric = Rubric.defaults(Map.of(lab.id().toString(), DeclaredChecks.of(lab)));
         return new Entries(
                         results,
                         People.of(Learners.NONE, names, Optional.of(roster)),
-                        Scoring.of(Rubric.defaults(Map.of(lab.id().toString(), checks))))
+                        new Scoring(
+                                rubric,
+                                Term.NONE,
+                                latest -> rubric.scored(latest.get(0)),
+                                (person, scored) -> List.of(),
+                                Questions.withoutAnswers()))
                 .withoutMarks();
     }
 
@@ -119,11 +128,15 @@ class RecordedGradesTest {
         for (String name : Formats.names()) {
             Formats.named(name).orElseThrow().write(out.resolve(name), grades.results());
         }
+        SiteGrades onSite =
+                new SiteGrades(out, new Questions(Map.of(), new Questions.Given(Map.of("column", "new"), Map.of())));
         for (GradebookFormat format : GradebookFormat.all()) {
-            format.write(
-                    out.resolve(format.name()),
+            GradebookFile file = format.file(
+                    "gradebook",
                     grades,
-                    new GradebookFormat.Exercises(List.of(exercise), List.of(exercise), List.of()));
+                    new GradebookFormat.Exercises(List.of(exercise), List.of(exercise), List.of()),
+                    onSite);
+            Files.write(Files.createDirectories(out.resolve(format.name())).resolve(file.name()), file.content());
         }
         ClassInfo info =
                 new ClassInfo(List.of(exercise), Set.of(exercise), grades.names(), List.of(), List.of(), Map.of());

@@ -81,9 +81,10 @@ public final class Extractor {
             new Area(
                     "class-report",
                     REPL
-                            + "grading/(intake/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|imports/Import|gradebook/(SiteCsv|CanvasCsv|MoodleCsv|MoodleWorksheet)|store/WriteFailures|term/OverridesEditor)\\.java)|"
-                            + REPL
-                            + "batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|WorkPlan|Exports|RunComparison|PointChanges|Import(List|Notices)|SiteAdvice|FeedbackZips|Remarks|LiveScores|Marking\\w*)\\.java"));
+                            + "grading/((intake|facts)/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|roster/Owners|store/WriteFailures|term/(OverridesEditor|MarkQuestions)"
+                            + "|imports/(Import|Scopes|Versions|Lateness|ClassWork|CanvasGroups|FolderNamesakes|MoodleClass|Participants)"
+                            + "|gradebook/(SiteCsv|SiteGrades|Canvas\\w+|Moodle\\w+|Entries)"
+                            + "|batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|ClassQuestions|WorkPlan|Exports|RunComparison|PointChanges|Import(List|Notices)|SiteAdvice|FeedbackZips|Remarks|LiveScores|Marking\\w*))\\.java)"));
 
     private static final Pattern IN_TEMPLATE =
             Pattern.compile("(?:Texts|Message)\\.of\\(\"((?:[^\"\\\\]++|\\\\.)*+)\"");

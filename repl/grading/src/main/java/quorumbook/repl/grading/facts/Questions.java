@@ -122,6 +122,8 @@ public final class Questions {
         List<String> problems = new ArrayList<>(refusals.values());
         given.keySet().stream()
                 .filter(id -> !usedIds.contains(id))
+                // A script answers a whole topic in every run, whether or not it comes up.
+                .filter(id -> id.contains("/") || idsOfAnswered.contains(id) || OPEN.equals(given.get(id)))
                 .forEach(id -> problems.add(
                         idsOfAnswered.contains(id)
                                 ? Message.of(
