@@ -129,6 +129,28 @@ class TermGradingTest {
         }
     }
 
+    /** The work arrives two days late, on the last day of the extension. */
+    @ParameterizedTest
+    @CsvSource({"Okafor Ben, 10", "21002, 10", "Ben@example.com, 10", "ben, 10", "ana, 10", "cy, 8"})
+    void eachAuthorsExtensionCountsInTheAutograder(String student, String points) throws Exception {
+        Files.writeString(termFile, Files.readString(termFile).replace("Ben Okafor", '"' + student + '"'));
+        try (ServedClass autograder = new ServedClass(temp, TREE)) {
+            Files.delete(rosterFile);
+            autograder.isOneSubmissionPerPath = true;
+            autograder.formats = List.of("gradescope");
+            autograder.given = List.of(download("tree.jsh", 5));
+            AtomicFiles.write(out.resolve("gradescope").resolve(GradescopeMetadata.FILE), """
+                    {"created_at": "2097-03-06T12:00:00+01:00",
+                     "users": [{"name": "Ana Ruiz", "email": "ana@example.com"},
+                               {"name": "Ben Okafor", "email": "ben@example.com", "sid": "21002"}]}
+                    """);
+
+            assertThat(autograder.grade().scores().grades().results())
+                    .extracting(each -> Score.of(each).shortText())
+                    .containsExactly(points);
+        }
+    }
+
     @Test
     void aLearnerWhoseExtensionStillRunsGetsNoZeroOnTheSite() throws Exception {
         handIn("Ana Ruiz", 5);

@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.batch;
 
 import java.io.IOException;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import quorumbook.repl.grading.intake.Identity;
 import quorumbook.repl.grading.intake.Learners;
 import quorumbook.repl.grading.report.ClassInfo;
 import quorumbook.repl.grading.roster.Column;
+import quorumbook.repl.grading.roster.GradescopeAuthors;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.roster.MoodleRow;
 import quorumbook.repl.grading.roster.People;
@@ -137,9 +139,14 @@ public record GradeClass(
 
     private static void grantExtensions(
             GradescopeMetadata metadata, GradeRequest request, People people, Deadlines deadlines) {
+        GradescopeAuthors authors = new GradescopeAuthors(metadata.authors());
         for (Assignment assignment : request.assignments()) {
-            metadata.dueTimes().stream()
-                    .flatMap(time -> time.in(assignment.due().getZone()).stream())
+            Stream<ZonedDateTime> inTermFile = assignment.extensions().stream()
+                    .filter(extension -> authors.include(extension.student()))
+                    .map(Assignment.Extension::due);
+            Stream<ZonedDateTime> onSite = metadata.dueTimes().stream()
+                    .flatMap(time -> time.in(assignment.due().getZone()).stream());
+            Stream.concat(inTermFile, onSite)
                     .forEach(due -> people.all().forEach(person -> deadlines.extend(person, assignment, due)));
         }
     }

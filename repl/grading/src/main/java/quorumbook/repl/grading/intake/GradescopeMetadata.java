@@ -34,15 +34,23 @@ public record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /** Returns a copy with the submission's time and first author, so that a deadline extension for that author can apply. */
+    /** Returns a copy with the submission's time and first author. */
     public Intake addAuthorAndTime(Intake intake) {
-        JsonNode user = root.path("users").path(0);
-        Identity author = new Identity(
-                user.path("name").asString(intake.learner()),
+        return intake.with(author(root.path("users").path(0), intake.learner()), intake.revisions())
+                .with(new SiteUpload("", time(root.path("created_at"))));
+    }
+
+    /** The student who has submitted, or all members of the group. */
+    public List<Identity> authors() {
+        return root.path("users").valueStream().map(user -> author(user, "")).toList();
+    }
+
+    private static Identity author(JsonNode user, String defaultName) {
+        return new Identity(
+                user.path("name").asString(defaultName),
                 Identity.Site.GRADESCOPE,
                 user.path("sid").asString(""),
                 user.path("email").asString(""));
-        return intake.with(author, intake.revisions()).with(new SiteUpload("", time(root.path("created_at"))));
     }
 
     /** The assignment's due time, and then each author's due time, which differs if the author has an extension on Gradescope. */
