@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.io.Unexpected;
@@ -14,6 +15,7 @@ import quorumbook.repl.cli.Quorumbook;
 import quorumbook.repl.cli.terminal.LogSetup;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.i18n.TranslationException;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -52,6 +54,16 @@ public final class Main {
         }
     }
 
+    /** Done for every command, because many of them write to the folder, and an earlier release may have left it open. */
+    private static void makeDataFolderPrivate() {
+        try {
+            PrivateFiles.folderUnlessShared(Places.ofThisUser().data());
+        } catch (IOException e) {
+            // A command that needs the folder tells the user.
+            LoggerFactory.getLogger(Main.class).info("The data folder cannot be created.", e);
+        }
+    }
+
     private static int run(String[] arguments) throws IOException, InterruptedException {
         try {
             if (arguments.length > 1 && arguments[0].equals(Training.COMMAND)) {
@@ -67,6 +79,7 @@ public final class Main {
                 return USAGE;
             }
             startLog(level.get(), arguments);
+            makeDataFolderPrivate();
             LogSetup.reportUncaughtTo(
                     message -> PlainScreen.ofStandardStreams().stream(Screen.Stream.ERR, message + "\n"));
             Optional<RuntimeChoice> choice =

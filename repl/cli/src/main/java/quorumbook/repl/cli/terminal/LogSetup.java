@@ -3,7 +3,6 @@ package quorumbook.repl.cli.terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.machine.Platform;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.RollingLog;
 
 /** Sends what Quorumbook and its libraries log to {@code workbook.log}, so that it does not reach the terminal. */
@@ -41,7 +41,7 @@ public final class LogSetup {
                 VARIABLE, environment.get(VARIABLE), LEVELS);
     }
 
-    /** Starts logging to a file in {@code folder}. Must run before the first logger is created. */
+    /** Starts logging to a file in {@code folder}, and makes that folder private. Must run before the first logger is created. */
     public static void start(Path folder, String level) {
         if (!Platform.canPassToJava(folder)) {
             // Servers and the learner's JVM have jars of this folder on their class path.
@@ -51,7 +51,7 @@ public final class LogSetup {
         }
         RollingLog log = new RollingLog(folder, RollingLog.MAX_FILE_BYTES);
         try {
-            Files.createDirectories(folder);
+            PrivateFiles.folderUnlessShared(folder);
         } catch (IOException e) {
             throw new ClusterException(
                     Texts.of(

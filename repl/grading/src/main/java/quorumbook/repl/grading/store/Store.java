@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.io.LockFile;
+import quorumbook.repl.file.PrivateFiles;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -58,12 +59,13 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Opens the folder, creates it if necessary, and cleans up what an earlier run left unfinished.
+     * Opens the folder, creates it if necessary, makes it private, and cleans up what an earlier run left unfinished.
      *
      * @throws StoreException if another run has locked the folder, or it cannot be written
      */
     public static Store open(Path outputFolder, Progress progress) throws StoreException {
         try {
+            PrivateFiles.folderUnlessShared(outputFolder);
             Files.createDirectories(receipts(outputFolder));
             LockFile lock = LockFile.tryAcquire(outputFolder, ".lock")
                     .orElseThrow(
