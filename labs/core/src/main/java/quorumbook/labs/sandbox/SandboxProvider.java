@@ -1,5 +1,6 @@
 package quorumbook.labs.sandbox;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -30,7 +31,7 @@ public interface SandboxProvider {
      * Starts a JVM and returns at once. If the start fails, the returned JVM ends, with the reason on its standard error. The JVM exits
      * when this process exits for any reason.
      */
-    SandboxedJvm open(SandboxSpec spec, Run run);
+    SandboxedJvm open(SandboxSpec spec, Run run) throws IOException;
 
     /**
      * Creates an empty folder that sandboxes opened later can share. Inside a sandbox, the folder has the given path.
@@ -45,7 +46,11 @@ public interface SandboxProvider {
      * @throws ClusterException if no provider is installed, or its sandboxes cannot run
      */
     static SandboxProvider requireAvailable() {
-        SandboxProvider provider = installed();
+        return requireAvailable(installed());
+    }
+
+    /** Like {@link #requireAvailable()}, for the given provider. */
+    static SandboxProvider requireAvailable(SandboxProvider provider) {
         provider.unavailableReason().ifPresent(why -> {
             throw new ClusterException(why);
         });

@@ -11,6 +11,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.sandbox.SandboxProvider;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.engine.launch.ChrootSandbox;
 import quorumbook.repl.grading.result.Engine;
 import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.grading.run.Limits;
@@ -25,6 +26,7 @@ import quorumbook.repl.runtime.AttemptResources;
 /** The options {@code --sandbox} and {@code --trust}, which choose the sandbox that confines a learner's code. */
 final class SandboxOption {
     private static final String CONTAINER = Engine.CONTAINER;
+    private static final String CHROOT = Engine.CHROOT;
     private static final String NONE = Engine.NO_SANDBOX;
     private static final String RISK_WITHOUT_SANDBOX =
             "their code can do here whatever you can, such as read your files, use the network, and reach the servers of"
@@ -32,9 +34,10 @@ final class SandboxOption {
 
     @Option(
             names = "--sandbox",
-            paramLabel = "container|none",
+            paramLabel = "container|chroot|none",
             completionCandidates = Kinds.class,
-            description = "The sandbox for the learners' code (default: container). none needs --trust.")
+            description =
+                    "The sandbox for the learners' code (default: container). chroot needs root on Linux, and none needs --trust.")
     private Optional<String> requestedName = Optional.empty();
 
     @Option(names = "--trust", description = "Run the code of the submissions as if it were yours, without a sandbox.")
@@ -43,11 +46,11 @@ final class SandboxOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    /** Returns "container" or "none". Throws a usage error for another value, and for "none" without {@code --trust}. */
+    /** Returns "container", "chroot" or "none". Throws a usage error for another value, and for "none" without {@code --trust}. */
     String sandboxName() {
         String wanted = requestedName.orElse(trustsSubmissions ? NONE : CONTAINER);
-        if (!wanted.equals(NONE) && !wanted.equals(CONTAINER)) {
-            throw Usage.wrong(spec, "--sandbox takes container or none, not '" + wanted + "'.");
+        if (!new Kinds().contains(wanted)) {
+            throw Usage.wrong(spec, "--sandbox takes container, chroot or none, not '" + wanted + "'.");
         }
         if (wanted.equals(NONE) && !trustsSubmissions) {
             throw Usage.wrong(
@@ -58,15 +61,18 @@ final class SandboxOption {
         return wanted;
     }
 
-    boolean isContainer() {
-        return sandboxName().equals(CONTAINER);
+    private boolean hasSandbox() {
+        return !sandboxName().equals(NONE);
     }
 
-    /** Pulls the sandbox's image and tests the sandbox. If the options turn the sandbox off, warns of the risk instead. */
+    /** Selects the sandbox, pulls its image and tests it. If the options turn the sandbox off, warns of the risk instead. */
     void require(AppContext app, Screen screen) {
-        if (isContainer()) {
+        if (hasSandbox()) {
             try {
-                SandboxProvider.requireAvailable().pull(screen::busy);
+                SandboxProvider provider =
+                        sandboxName().equals(CHROOT) ? new ChrootSandbox() : SandboxProvider.installed();
+                SandboxProvider.requireAvailable(provider).pull(screen::busy);
+                app.useSandboxes(provider);
                 app.sandbox().verifyStartup();
             } catch (ClusterException e) {
                 throw withTrustHint(e);
@@ -89,7 +95,7 @@ final class SandboxOption {
 
     /** Returns the factory for a submission's interpreters: ZooKeeper's shell, Kafka's tools and Java. */
     BiFunction<AttemptResources, Screen, Interpreters> interpreters(AppContext app) {
-        return isContainer()
+        return hasSandbox()
                 ? (resources, screen) -> Interpreters.sandboxed(app, screen)
                 : (resources, screen) -> Interpreters.of(app, resources, screen);
     }
@@ -110,7 +116,7 @@ final class SandboxOption {
         private static final long serialVersionUID = 1;
 
         Kinds() {
-            super(List.of(CONTAINER, NONE));
+            super(List.of(CONTAINER, CHROOT, NONE));
         }
     }
 }

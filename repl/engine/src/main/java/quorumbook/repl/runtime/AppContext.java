@@ -83,6 +83,11 @@ public final class AppContext implements AutoCloseable {
         return run;
     }
 
+    /** Makes {@link #sandbox} use this provider, in place of the installed one. */
+    public synchronized void useSandboxes(SandboxProvider chosen) {
+        provider = Optional.of(chosen);
+    }
+
     /**
      * Creates a sandbox for one untrusted submission.
      *

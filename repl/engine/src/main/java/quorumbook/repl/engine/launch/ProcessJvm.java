@@ -11,7 +11,7 @@ import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.machine.Suspension;
 import quorumbook.labs.sandbox.SandboxedJvm;
 
-/** A JVM that runs as a plain process of the current user. It is not sandboxed, so it has all of that user's permissions. */
+/** A JVM that runs as a child process. It has all of the current user's permissions, unless its command gives them up. */
 public final class ProcessJvm implements SandboxedJvm {
     private static final int KILLED = 128 + 9;
 
@@ -29,6 +29,11 @@ public final class ProcessJvm implements SandboxedJvm {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(FixedLocale.ENVIRONMENT);
         return new ProcessJvm(builder.start());
+    }
+
+    /** Runs the action once the process has exited. */
+    void onExit(Runnable action) {
+        var unused = process.onExit().thenRun(action);
     }
 
     @Override

@@ -41,7 +41,12 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
 
     @Override
     public SandboxedJvm start(JvmSpec spec) throws IOException {
-        return start(spec, List.of());
+        try {
+            return start(spec, List.of());
+        } catch (IOException e) {
+            recordFailure(Texts.of("did not start: {0}", e.getMessage()));
+            throw e;
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 /**
  * Starts a JVM as a process or in a sandbox, and defines the limits that apply there. The entry point is
- * {@link quorumbook.repl.engine.launch.JvmLauncher}. The sandbox limits that the kernel enforces are in {@code labs.sandbox}.
+ * {@link quorumbook.repl.engine.launch.JvmLauncher}. The sandbox limits that the kernel enforces are in {@code labs.sandbox}
+ * for containers, and in the resource {@code jail.py} for the {@link quorumbook.repl.engine.launch.ChrootSandbox}.
  *
  * <p>Runs in the workbook, on any thread. The code that starts a JVM must also stop it. The creator of a {@code SandboxLauncher} closes it
  * after its JVMs have exited.

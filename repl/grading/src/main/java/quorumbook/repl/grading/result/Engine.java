@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param kafka version of the brokers with KRaft
  * @param kafkaOnZooKeeper version of the brokers in ZooKeeper mode
  * @param runtime how the servers ran: {@code processes} or {@code containers}
- * @param sandbox what confined the learner's code: {@code container}, or {@code none}
+ * @param sandbox what confined the learner's code: {@code container}, {@code chroot} or {@code none}
  * @param java the version of the JVM that judged
  * @param course the digest of the course that {@code --course} named
  */
@@ -27,6 +27,9 @@ public record Engine(
 
     /** A value of {@link #sandbox}. */
     public static final String CONTAINER = "container";
+
+    /** A value of {@link #sandbox}. */
+    public static final String CHROOT = "chroot";
 
     /** A value of {@link #sandbox}. */
     public static final String NO_SANDBOX = "none";

@@ -96,7 +96,7 @@ public record ReceiptResultStore(
 
     /** Like {@link #finished}, but accepts any sandbox, because each worker of a queue chooses its own sandbox. */
     public Optional<AttemptResult> finishedInAnySandbox(GradingTask gradingTask) {
-        return Stream.of(Engine.CONTAINER, Engine.NO_SANDBOX)
+        return Stream.of(Engine.CONTAINER, Engine.CHROOT, Engine.NO_SANDBOX)
                 .flatMap(each -> new ReceiptResultStore(store, content, each, timeLimit, rejudgingVersion)
                         .finished(gradingTask).stream())
                 .findFirst();
