@@ -135,6 +135,9 @@ prepare() { # the preferred images
     # ClocksIT compiles a library. gcc only recommends the C headers, whose package has no command.
     install_programs /usr/bin/cc:gcc
     [ -f /usr/include/dlfcn.h ] || install_programs libc6-dev
+    # .ci/autograder gives its container these packages, which have no command either.
+    /usr/bin/python3 -c 'import seccomp' 2>/dev/null || install_programs python3-seccomp
+    compgen -G '/usr/lib/*/libsocket_wrapper.so' >/dev/null || install_programs libsocket-wrapper
     docker version >/dev/null 2>&1 || started_docker=yes
     .ci/docker 9>&- # The daemon must not keep the lock.
     choose_images "$1"

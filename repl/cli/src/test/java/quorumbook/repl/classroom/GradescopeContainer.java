@@ -21,6 +21,9 @@ record GradescopeContainer(Path root) {
         try (FileSystem packed = FileSystems.newFileSystem(zip)) {
             copy(packed.getPath("/"), root.resolve("source"));
         }
+        // The sandbox needs root, and .ci/autograder tests it.
+        Path conf = root.resolve("source/course.conf.sh");
+        Files.writeString(conf, Files.readString(conf).replace("--sandbox chroot", "--trust"));
         Path aptGet =
                 Files.writeString(Files.createDirectories(root.resolve("bin")).resolve("apt-get"), "#!/bin/sh\n");
         assertThat(aptGet.toFile().setExecutable(true)).isTrue();

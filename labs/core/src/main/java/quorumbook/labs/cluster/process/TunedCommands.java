@@ -15,6 +15,13 @@ import quorumbook.labs.machine.OwnNameLookup;
 
 /** Builds a server's command line, tuned for a fast start. In a training run, one server also writes a class data sharing archive. */
 final class TunedCommands implements ServerCommands {
+    /** The user id under which Kafka runs, if Quorumbook is root. Kafka's clients can set paths and commands in a server's settings. */
+    private static final Optional<String> KAFKA_USER = Optional.ofNullable(System.getenv("QUORUMBOOK_KAFKA_USER"));
+
+    /** Gives the server's working directory to the user id {@code $0}, and runs the arguments as that user. */
+    private static final String AS_USER =
+            "{ chown -hR $0 . && chmod go+x ..; } && exec setpriv --reuid $0 --regid $0 --clear-groups --no-new-privs \"$@\"";
+
     private final String runId;
     private final GuardedClassPath classPath;
     private final ServerArchives archives;
@@ -58,7 +65,13 @@ final class TunedCommands implements ServerCommands {
         java.add(JvmFlags.mainClass(software));
         java.add("./" + files.configName());
         CtrlCProtection protection = CtrlCProtection.forThisSystem();
-        return training.isPresent() ? protection.lowPriorityCommand(java) : protection.command(java);
+        if (training.isPresent()) {
+            return protection.lowPriorityCommand(java);
+        }
+        if (software != Software.ZOOKEEPER) {
+            KAFKA_USER.ifPresent(user -> java.addAll(0, List.of("sh", "-c", AS_USER, user)));
+        }
+        return protection.command(java);
     }
 
     private List<String> archiveOptions(NodeSpec node) {

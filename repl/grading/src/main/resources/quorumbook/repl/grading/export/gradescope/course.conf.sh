@@ -12,6 +12,5 @@ package=""
 # must be a minute longer, because after that timeout the learner gets 0 and sees no result at all.
 deadline=540
 
-# More options for `./quorumbook grade`. Gradescope's container cannot start containers, so the learner's code runs without a
-# sandbox, beside the grader: see "What this cannot do" in README.md.
-options="--trust --runtime processes"
+# More options for `./quorumbook grade`. Gradescope's container cannot start containers: see "The sandbox" in README.md.
+options="--sandbox chroot --runtime processes"

@@ -16,9 +16,20 @@ export LC_ALL QUORUMBOOK_TRAINING
 . "$source/course.conf.sh"
 
 began=$(date +%s)
-work=$(mktemp -d) || exit 4
-trap 'rm -rf "$work"' EXIT
+umask 022
+work=$(mktemp -d) && QUORUMBOOK_STATE=$(mktemp -d) || exit 4
+export QUORUMBOOK_STATE
+trap 'rm -rf "$work" "$QUORUMBOOK_STATE"' EXIT
 mkdir -p "$results" "$work/out/gradescope"
+
+# A submission can change the settings of Kafka's servers. So they run as nobody, who can reach only their jars and their state folder.
+if [ "$(id -u)" = 0 ]; then
+    export QUORUMBOOK_KAFKA_USER=65534
+    chgrp "$QUORUMBOOK_KAFKA_USER" "$QUORUMBOOK_STATE"
+    chmod 2710 "$QUORUMBOOK_STATE"
+    find "$root" "$source" -mindepth 1 -maxdepth 1 ! -type l ! -name source ! -name quorumbook -exec chmod go= {} +
+    chmod 711 "$root" "$source"
+fi
 
 publish() { # a file that is there whole or not at all
     cp "$1" "$results/.results.json.draft" && mv -f "$results/.results.json.draft" "$results/results.json"

@@ -1,12 +1,12 @@
 #!/bin/sh
-# Gradescope runs this once, when it makes the autograder's image. It installs a JDK, jq and Quorumbook.
+# Gradescope runs this once, when it makes the autograder's image. It installs a JDK, jq, what the sandbox needs, and Quorumbook.
 set -eu
 
 cd "${AUTOGRADER:-/autograder}/source"
 # shellcheck source=course.conf.sh
 . ./course.conf.sh
 
-tools='openjdk-17-jdk-headless jq ca-certificates curl'
+tools='openjdk-17-jdk-headless jq ca-certificates curl python3-seccomp libsocket-wrapper'
 [ ! -f quorumbook/pom.xml ] || tools="$tools maven"
 
 export DEBIAN_FRONTEND=noninteractive
@@ -28,3 +28,6 @@ fi
 
 # This builds a clone, and fails if Quorumbook cannot start.
 QUORUMBOOK_TRAINING=off sh quorumbook/quorumbook --version
+
+# Kafka's servers run as another user, who reads their jars.
+chmod -R a+rX,go-w quorumbook
