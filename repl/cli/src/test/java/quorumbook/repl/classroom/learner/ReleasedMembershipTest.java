@@ -28,4 +28,15 @@ class ReleasedMembershipTest {
         assertThat(ana.dueDates().orElseThrow().get(0).worthOf("zookeeper/tree"))
                 .contains(new DueDate.Worth("5", false));
     }
+
+    @Test
+    void theWorkbookOfCommitD1a11377KeepsItsClassAndItsHandIn() {
+        Membership cy = new MembershipFile(
+                        Optional.of(DATA.resolve("../../d1a11377/class/data/classes.json")), new CapturingScreen())
+                .all()
+                .get(0);
+
+        assertThat(cy.name()).isEqualTo("Cy");
+        assertThat(cy.stored().orElseThrow()).containsOnlyKeys("zookeeper/tree");
+    }
 }

@@ -81,8 +81,8 @@ public final class Extractor {
             new Area(
                     "class-report",
                     REPL
-                            + "grading/((intake|facts)/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|roster/Owners|store/WriteFailures|term/(OverridesEditor|MarkQuestions)"
-                            + "|imports/(Import|Scopes|Versions|Lateness|ClassWork|CanvasGroups|FolderNamesakes|MoodleClass|Participants)"
+                            + "grading/((intake|facts)/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|roster/(Owners|Participants)|store/WriteFailures|term/(OverridesEditor|MarkQuestions)"
+                            + "|imports/(Import|Scopes|Versions|Lateness|ClassWork|CanvasGroups|FolderNamesakes|MoodleClass)"
                             + "|gradebook/(SiteCsv|SiteGrades|Canvas\\w+|Moodle\\w+|Entries)"
                             + "|batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|ClassQuestions|WorkPlan|Exports|RunComparison|PointChanges|Import(List|Notices)|SiteAdvice|FeedbackZips|Remarks|LiveScores|Marking\\w*))\\.java)"));
 

@@ -140,7 +140,7 @@ record Lateness(Deadlines deadlines, People people, Questions questions) {
                     : Message.of("No file has its time.");
         }
         return Message.of(
-                "The site's files fit these times: {0}. Check that the site has the same due time and time zone as the term's file.",
+                "The site's files fit these times: {0}. If this text was saved more than once, its first time counts. Check that the site has the same due time and time zone as the term's file.",
                 possible.stream()
                         .map(each -> DueTime.format(each.time().orElseThrow()))
                         .distinct()

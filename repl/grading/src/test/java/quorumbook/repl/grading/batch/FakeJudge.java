@@ -38,7 +38,7 @@ public record FakeJudge(ReceiptResultStore resultStore) implements GradeRun.Judg
                     .submitted(task.sha256())
                     .seed(task.seed())
                     .attempt(UUID.randomUUID());
-            int passes = Integer.parseInt(task.text().substring(3, 4));
+            int passes = Integer.parseInt(ServedClass.find("// (\\d)", task.text()));
             IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
             IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
             all.add(result.done());

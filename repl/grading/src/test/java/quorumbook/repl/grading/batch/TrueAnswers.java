@@ -47,7 +47,7 @@ final class TrueAnswers {
         return switch (id[0]) {
             case "late" -> {
                 String learner = learnerOfKey.apply(id[2]);
-                yield Integer.toString(ledger.daysLate(learner, upload(id[3], learner)));
+                yield Integer.toString(ledger.daysLate(learner, firstWithSameFiles(upload(id[3], learner))));
             }
             case "version" ->
                 Collections.max(
@@ -81,6 +81,16 @@ final class TrueAnswers {
             case "mark" -> "keep";
             default -> throw new AssertionError("This term has no reason to ask: " + question.text());
         };
+    }
+
+    private Upload firstWithSameFiles(Upload upload) {
+        return imported.values().stream()
+                .flatMap(Collection::stream)
+                .filter(each -> each.week().equals(upload.week())
+                        && each.members().equals(upload.members())
+                        && each.files().equals(upload.files()))
+                .min(Comparator.comparing(Upload::number))
+                .orElseThrow();
     }
 
     private Upload upload(String importNumber, String learner) {

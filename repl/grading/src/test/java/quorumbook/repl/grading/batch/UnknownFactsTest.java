@@ -1,0 +1,184 @@
+package quorumbook.repl.grading.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quorumbook.labs.io.AtomicFiles;
+
+/** Each fact that points depend on is read from the site's files, or asked for. */
+@NullMarked
+class UnknownFactsTest extends WeeklyClass {
+    private static final String CANVAS_EXPORT =
+            "Student,ID,SIS Login ID\nAna Abel,101,ana\nBen Berg,102,ben\nCy Chen,103,cy\n";
+
+    @Test
+    void aSecondDownloadWithoutATermNeedsItsExercises() throws Exception {
+        Files.delete(served.term);
+        grade(download("submissions", "ana_101_1_tree.jsh=4"));
+        Path second = download("submissions (1)", "ana_101_2_tree.jsh=5", "ana_101_3_acl.jsh=5");
+        assertThatThrownBy(() -> grade(second, "acl")).hasMessageContaining("Which exercises is import 1");
+
+        served.answers.put("assignment/1", "tree");
+        grade(second, "acl");
+
+        assertThat(points("tree")).containsExactly("ana 8");
+        assertThat(points("acl")).containsExactly("ana 10");
+    }
+
+    @Test
+    void twoDownloadsInOneCommandAreNotBothMovedToItsAssignment() throws Exception {
+        Path first = download("submissions", "ana_101_1_tree.jsh=4");
+        grade(first, "tree");
+        served.given = List.of(first, download("submissions (1)", "ana_101_2_acl.jsh=5"));
+        served.exercises = List.of("zookeeper/acl");
+
+        assertThatThrownBy(served::grade).hasMessageContaining("Which assignment");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, 10 2", "yes, open"})
+    void namesakesInTwoFoldersAreAQuestion(String isSame, String expected) throws Exception {
+        Files.delete(served.term);
+        grade(download("monday", "ana/tree.jsh=5"), "tree");
+        served.standingAnswers.put("same", isSame);
+
+        grade(download("friday", "ana/tree.jsh=1"), "tree");
+
+        assertThat(points("tree"))
+                .map(each -> each.replaceFirst(".* ", ""))
+                .containsExactlyInAnyOrder(expected.split(" "));
+    }
+
+    @Test
+    void theOtherMembersOfACanvasGroupGetNoZero() throws Exception {
+        Files.writeString(served.roster, CANVAS_EXPORT);
+        served.formats = List.of("canvas");
+
+        grade(download("submissions", "team_alpha_101_90210_tree.jsh=4"), "tree");
+
+        assertThat(points("tree")).containsExactly("Ana Abel 8", "Ben Berg open", "Cy Chen open");
+        assertThat(notices() + last.written().steps()).doesNotContain("Enter their 0");
+
+        answer("group/week-1/" + key("Ben") + "=team_alpha", "group=none-of-1");
+
+        assertThat(points("tree")).containsExactly("Ana Abel 8", "Ben Berg 8", "Cy Chen 0");
+        assertThat(exported("canvas/week-1.csv")).containsPattern("ben,[^\\n]*8.00");
+    }
+
+    @Test
+    void aDownloadThatIsTooLargeIsRefusedAndStoresNothing() throws Exception {
+        Path zip = Files.write(folder.resolve("submissions.zip"), new byte[33 << 20]);
+
+        assertThatThrownBy(() -> grade(zip, "tree")).hasMessageContainingAll("32", "unpack it");
+        assertThat(served.out).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"one\\Ltwo\"", "!binary |-\n      /w=="})
+    void gradescopesMetadataIsReadAsRubyWritesIt(String output) throws Exception {
+        Path download = download("export", "submission_1/tree.jsh=5");
+        Files.writeString(download.resolve("submission_metadata.yml"), """
+                submission_1:
+                  :submitters:
+                  - :name: Ana Abel
+                    :email: ana@example.org
+                  :created_at: 2026-03-03 12:00:00.000000000 Z
+                  :results:
+                    output: %s
+                """.formatted(output));
+
+        grade(download, "tree");
+
+        assertThat(points("tree")).containsExactly("Ana Abel 9");
+    }
+
+    @Test
+    void twoFilesWithDifferentPointsAreAQuestion() throws Exception {
+        Files.delete(served.term);
+        grade(
+                download(
+                        "class",
+                        "ana/tree.jsh=1",
+                        "ana/tree (1).jsh=5",
+                        "ben/tree.jsh=5",
+                        "ben/tree (1).jsh=5, tidied"),
+                "tree");
+        assertThat(points("tree")).containsExactly("ana open", "ben 10");
+
+        answer("version/tree/ana=2");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 10");
+    }
+
+    /** 01:30 in New York is 22:30 of the day before in Los Angeles. */
+    @ParameterizedTest
+    @CsvSource({"attempt, EST, 10", "尝试, EST, 10", "Versuch, PST, 9"})
+    void blackboardsReceiptGivesTheZoneAndTheTypedText(String word, String zone, String expected) throws Exception {
+        Files.writeString(served.term, TERM.replace("Europe/Berlin", "America/Los_Angeles"));
+        Path download = folder.resolve("download");
+        AtomicFiles.write(
+                download.resolve("Week 1_ana_%s_2026-03-03-01-30-00.txt".formatted(word)), """
+                Name: Ana Abel (ana)
+                Assignment: Week 1
+                Date Submitted: Tuesday, March 3, 2026 1:30:00 AM %s
+
+                Submission Field:
+                <p>// zookeeper/tree, answered for draw 1</p><p>// 5</p>
+
+                Comments:
+                There are no student comments for this assignment.
+                """.formatted(zone));
+
+        grade(download, "tree");
+
+        assertThat(points("tree")).containsExactly("Ana Abel " + expected);
+        assertThat(questions()).isEmpty();
+    }
+
+    @Test
+    void aMisspelledExtensionKeepsOnlyLateWorkOpen() throws Exception {
+        Files.writeString(served.roster, CANVAS_EXPORT);
+        Files.writeString(
+                served.term, TERM.replaceFirst("per day", "per day, extensions: {Ana Able: 2026-03-05 23:59}"));
+        grade(
+                download(
+                        "download",
+                        "Week 1_ana_attempt_2026-03-04-12-00-00_tree.jsh=5",
+                        "Week 1_ben_attempt_2026-03-01-12-00-00_tree.jsh=5"),
+                "tree");
+        assertThat(points("tree")).containsExactly("Ana Abel open", "Ben Berg 10", "Cy Chen 0");
+
+        answer("extension=ana");
+
+        assertThat(points("tree")).containsExactly("Ana Abel 10", "Ben Berg 10", "Cy Chen 0");
+    }
+
+    @Test
+    void anAnswerForAllLeavesLaterQuestionsOpenAndAScriptMayGiveItInEveryRun() throws Exception {
+        served.answers.put("late", "1");
+        grade(download("first", "ana_101_1_tree.jsh=5"), "tree");
+        assertThat(last.unusedAnswers()).isEmpty();
+        served.answers.put("late", "2");
+        grade(download("second", "ana_101_1_tree.jsh=5", "ben_LATE_102_2_tree.jsh=5"), "tree");
+
+        grade(download("third", "ben_LATE_102_2_tree.jsh=5", "cy_LATE_103_3_tree.jsh=5"), "tree");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 8", "cy open");
+    }
+
+    private String key(String firstName) {
+        return last.scores().grades().entries().stream()
+                .filter(each -> each.name().startsWith(firstName))
+                .findFirst()
+                .orElseThrow()
+                .key();
+    }
+}
