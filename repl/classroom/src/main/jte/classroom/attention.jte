@@ -19,7 +19,20 @@
         @if(!board.projector() && !attention.olderHands().isEmpty())
             <details id="older-hands">
                 <summary>${Texts.of("Older questions ({0})", attention.olderHands().size())}</summary>
-                <ol>@for(var hand : attention.olderHands())@template.classroom.hand(hand, board.focus())@endfor</ol>
+                <ol id="older-list">@for(var hand : attention.olderHands())@template.classroom.hand(hand, board.focus())@endfor</ol>
+            </details>
+        @endif
+        @if(!attention.loweredHands().isEmpty())
+            <details id="lowered-hands">
+                <summary>${Texts.of("Lowered hands ({0})", attention.loweredHands().size())}</summary>
+                <ol id="lowered-list">
+                    @for(var hand : attention.loweredHands())
+                        <li id="lowered-${hand.learner()}">
+                            <p class="person"><b><bdi>${hand.name()}</bdi></b> <button id="raise-${hand.learner()}" data-raise="${hand.learner()}?version=${hand.version()}" aria-label="${Texts.of("Undo: raise the hand of {0}", hand.name())}">${Texts.of("Undo")}</button></p>
+                            <p class="question detail"><bdi>${hand.question()}</bdi></p>
+                        </li>
+                    @endfor
+                </ol>
             </details>
         @endif
         @if(!board.lastMessage().isEmpty())
@@ -33,7 +46,7 @@
         @elseif(board.projector())
             <p class="empty">${Texts.of("The longest for {0}, in {1}.", attention.stuck().get(0).time(), attention.stuck().get(0).lesson())}</p>
         @else
-            <ol>
+            <ol id="stuck-list">
                 @for(var stuck : attention.stuck())
                     <li id="stuck-${stuck.learner()}">
                         <p class="person"><b><bdi>${stuck.name()}</bdi></b> <span class="time">${stuck.time()}</span></p>

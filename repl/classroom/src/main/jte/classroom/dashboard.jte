@@ -4,13 +4,7 @@
 <section id="summary" aria-label="${Texts.of("Summary")}">
     <p class="focus"><b>${board.focus()}</b></p>
     <div class="shares">
-        <div class="stack" aria-hidden="true">
-            @for(var share : board.shares())
-                @if(share.learners() > 0)
-                    <span class="${share.state().cssClass()}" style="flex-grow: ${share.learners()}"></span>
-                @endif
-            @endfor
-        </div>
+        @template.classroom.stack(board.shares())
         <ul>
             @for(var share : board.shares())
                 <li><span class="symbol ${share.state().cssClass()}" aria-hidden="true">${share.state().symbol()}</span> <b>${share.learners()}</b> ${share.label()}</li>

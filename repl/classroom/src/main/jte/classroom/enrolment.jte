@@ -5,7 +5,7 @@
 @if(open > 0)
     <section id="to-check" class="panel" tabindex="0" aria-labelledby="to-check-title">
         <h2 id="to-check-title">${Texts.of("To check")} <span class="count stuck">${open}</span></h2>
-        <ol>
+        <ol id="doubt-list">
             @for(var problem : enrolment.problems())
                 <li class="question failed">${problem}</li>
             @endfor

@@ -7,7 +7,7 @@
     <h1><bdi>${work.name()}</bdi></h1>
     <code>${work.exercise()}</code>
     <p><bdi>${work.question()}</bdi></p>
-    <form id="answer" action="hands/${work.learner()}" data-text-sent="${Texts.of("Sent. The hand is lowered.")}" data-text-offline="${Texts.of("That was not done: quorumbook classroom does not answer.")}">
+    <form id="answer" action="hands/${work.learner()}?version=${work.version()}" data-text-offline="${Texts.of("That was not done: quorumbook classroom does not answer.")}">
         <label for="answer-text">${Texts.of("Answer")}</label>
         <input id="answer-text" maxlength="${Limits.MESSAGE_LENGTH}" autocomplete="off" required>
         <button>${Texts.of("Send")}</button>

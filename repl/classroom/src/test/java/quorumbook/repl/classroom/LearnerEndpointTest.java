@@ -273,7 +273,7 @@ class LearnerEndpointTest {
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(file ->
                             folder.equals(file.getParent()) || file.toString().matches(".*\\.(json|p12|jsh)")))
-                    .hasSize(8)
+                    .hasSize(9)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                             .endsWith("------"));
         }

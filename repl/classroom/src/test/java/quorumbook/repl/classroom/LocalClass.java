@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import quorumbook.labs.await.Eventually;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.Invitation;
@@ -123,7 +124,7 @@ public final class LocalClass implements AutoCloseable {
 
     public void restartWith(Path roster, Path assignments) throws IOException, InterruptedException {
         close();
-        term = new TermFiles(Optional.of(roster), Optional.of(assignments), Checkout.BOOK);
+        term = new TermFiles(Optional.of(roster).filter(Files::exists), Optional.of(assignments), Checkout.BOOK);
         reopen();
     }
 
@@ -151,6 +152,25 @@ public final class LocalClass implements AutoCloseable {
 
     public String html() throws IOException, InterruptedException {
         return request("GET", page(), "").body();
+    }
+
+    /** The first value of that attribute in the page. */
+    public static String attribute(String name, String html) {
+        return Pattern.compile(name + "=\"([^\"]*)")
+                .matcher(html)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    /** Sends what a button of the teacher's page sends, and returns what the page then says. */
+    public String press(String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = request(method, page().resolve(path), body);
+        if (response.statusCode() != 200) {
+            throw new AssertionError(path + ": " + response.body());
+        }
+        return response.body();
     }
 
     public HttpResponse<String> announce(String text) throws IOException, InterruptedException {

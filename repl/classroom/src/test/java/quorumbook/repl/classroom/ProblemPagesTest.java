@@ -55,7 +55,10 @@ class ProblemPagesTest {
                     .doesNotContain("<u>", "\u001b");
             assertThat(get(teacher, "?projector")).doesNotContain("shared-1");
 
-            LocalClass.request("POST", teacher.page().resolve("hands/1"), "Look at step 2.");
+            LocalClass.request(
+                    "POST",
+                    teacher.page().resolve(LocalClass.attribute("action", get(teacher, "shared-1"))),
+                    "Look at step 2.");
             assertThat(get(teacher, "shared-1")).contains("no longer raised");
             assertThat(folder.resolve("private/learners/1.json")).content().doesNotContain("setData");
         }

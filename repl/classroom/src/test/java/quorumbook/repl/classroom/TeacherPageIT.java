@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Member;
 import quorumbook.repl.classroom.room.Room;
+import quorumbook.repl.course.DueTime;
 import quorumbook.repl.net.http.Secrets;
 import quorumbook.repl.page.timeline.Browser;
 import quorumbook.repl.testing.Checkout;
@@ -29,10 +33,14 @@ import quorumbook.repl.testing.Checkout;
 /** The teacher's page in Chromium. It leaves screenshots in {@code target/screenshots}; docs/teaching/classroom.md shows one. */
 class TeacherPageIT {
     private static final Path SCREENSHOTS = Checkout.HOME.resolve("repl/classroom/target/screenshots");
+    private static final String OVERFLOWING =
+            "[...document.querySelectorAll('#grid-scroll, #totals, #hands h2, .person > *')].filter(box => box.scrollWidth > box.clientWidth + 1 && box.clientWidth).map(box => box.id || box.textContent)";
     private static Browser browser;
 
     @TempDir
     Path folder;
+
+    private List<Integer> pointer = List.of(0, 0);
 
     @BeforeAll
     static void start(@TempDir Path profile) throws Exception {
@@ -120,13 +128,9 @@ class TeacherPageIT {
 
                     assertThat(value("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"))
                             .isEqualTo(width + "," + width * 9 / 16);
-                    assertThat(
-                                    value(
-                                            "(grid => grid.scrollWidth <= grid.clientWidth)(document.querySelector('#grid-scroll'))"))
-                            .as("all columns fit")
-                            .isEqualTo("true");
+                    assertThat(value(OVERFLOWING)).isEmpty();
                     assertThat(value("document.querySelectorAll('tbody tr').length"))
-                            .isEqualTo("30");
+                            .isEqualTo(mode.equals("teacher") ? "30" : "0");
                     assertThat(value("document.body.textContent"))
                             .contains("not grades", "starts-the-second", "Which one leads?");
                     assertThat(value("document.documentElement.outerHTML").contains(MadeUpClass.SURNAME))
@@ -144,6 +148,99 @@ class TeacherPageIT {
     }
 
     @Test
+    void aSmallScreenShowsWholeNamesLessonsAndLateWorkAndTheProjectorHasLargeType() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            String longName = "Maximiliane Featherstonehaugh";
+            teacher.restartWith(
+                    folder.resolve("no roster"),
+                    Files.writeString(folder.resolve("term.yaml"), """
+                    assignments:
+                      - name: week-3
+                        exercises: [first-start, later-election, epoch-beats-zxid, quorum-loss]
+                        due: %s
+                        extensions: {Ada Example: 2097-03-09 12:00}
+                    """.formatted(DueTime.format(
+                            teacher.clock.instant().plusSeconds(300).atZone(ZoneOffset.UTC)))));
+            List<ClassroomClient> learners = MadeUpClass.join(teacher);
+            teacher.press("POST", "learners/14/rename", longName);
+            learners.get(1).handIn("zookeeper/first-start", "late");
+            learners.get(2).handIn("zookeeper/first-start", "delayed", Duration.ofMinutes(10), false);
+            learners.get(8).report(new ProgressUpdate("kafka/java-futures", false, List.of()));
+            for (List<Integer> size : List.of(List.of(1280, 800), List.of(1024, 768))) {
+                for (String view :
+                        List.of("", "?exercise=zookeeper/tree", "?projector", "?projector&exercise=zookeeper/sync")) {
+                    browser.open(
+                            teacher.page().resolve(view),
+                            Map.of(
+                                    "width",
+                                    size.get(0),
+                                    "height",
+                                    size.get(1),
+                                    "deviceScaleFactor",
+                                    1,
+                                    "mobile",
+                                    false));
+                    browser.prefer("light");
+                    browser.picture(
+                            SCREENSHOTS.resolve("classroom-" + size.get(0) + view.replaceAll("\\W", "-") + ".png"));
+
+                    assertThat(value(OVERFLOWING)).as("%s at %s", view, size).isEmpty();
+                    if (view.isEmpty()) {
+                        assertThat(value("document.querySelector('tbody').innerText"))
+                                .contains(longName, "java-futures", "until 03-09 12:00", "late", "class was off");
+                    } else if (view.contains("projector")) {
+                        assertThat(browser.value(
+                                                "Math.min(...[...document.querySelectorAll('main *')].filter(each => [...each.childNodes].some(node => node.nodeValue?.trim())).map(each => parseFloat(getComputedStyle(each).fontSize)))")
+                                        .asDouble())
+                                .isGreaterThanOrEqualTo(16);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void aListStaysStillUnderThePointerSoThatASecondClickLowersNoOtherHand() throws Exception {
+        try (LocalClass teacher = new LocalClass(folder)) {
+            for (String name : List.of("Ana", "Ben")) {
+                teacher.join(name).raiseHand(new HelpRequest("A question", List.of()));
+            }
+            open(teacher, "", 1280);
+            String top = "document.querySelector('#lower-2').getBoundingClientRect().top";
+            String before = value(top);
+
+            click("#lower-1");
+            shows("#hands", "Raised hands 1");
+            mouse("mousePressed");
+            mouse("mouseReleased");
+            teacher.join("Cy").raiseHand(new HelpRequest("A new question", List.of()));
+            shows("#hands", "A new question");
+
+            assertThat(value(top)).isEqualTo(before);
+            shows("#hands", "Raised hands 2");
+            click("#message");
+            shows("#hands", "Lowered hands (1)");
+            click("#lowered-hands summary");
+            click("#raise-1");
+            shows("#hands", "Raised hands 3");
+        }
+    }
+
+    private void click(String selector) {
+        String box = "document.querySelector('" + selector + "').getBoundingClientRect()";
+        pointer = List.of(
+                browser.value(box + ".x + 8").asInt(),
+                browser.value(box + ".y + 8").asInt());
+        List.of("mouseMoved", "mousePressed", "mouseReleased").forEach(this::mouse);
+    }
+
+    private void mouse(String type) {
+        browser.ask(
+                "Input.dispatchMouseEvent",
+                Map.of("type", type, "x", pointer.get(0), "y", pointer.get(1), "button", "left", "clickCount", 1));
+    }
+
+    @Test
     void withThreeHundredLearnersEveryPanelStaysOnScreenAndKeepsItsScrollPosition() throws Exception {
         fill(Fixtures.COURSE, 299);
         try (LocalClass teacher = new LocalClass(folder)) {
@@ -157,7 +254,7 @@ class TeacherPageIT {
             browser.picture(SCREENSHOTS.resolve("classroom-large.png"));
             assertThat(value("document.querySelector('#grid-scroll').scrollTop"))
                     .isEqualTo("1000");
-            assertThat(value("[...document.querySelectorAll('.panel')].map(panel => panel.getBoundingClientRect())"
+            assertThat(value("[...document.querySelectorAll('.panel:not(#predictions)')].map(panel => panel.getBoundingClientRect())"
                             + ".every(box => box.height > 50 && box.bottom <= innerHeight && box.right <= innerWidth)"))
                     .isEqualTo("true");
         }

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import java.time.InstantSource;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.learner.ClassroomLink;
@@ -17,7 +18,8 @@ final class ClassroomSetup {
                 screen,
                 id -> LessonId.parse(id)
                         .filter(content.syllabus().lessons()::contains)
-                        .isPresent());
+                        .isPresent(),
+                InstantSource.system());
         for (LessonId id : content.syllabus().lessons()) {
             progressSummary
                     .lesson(id.toString())

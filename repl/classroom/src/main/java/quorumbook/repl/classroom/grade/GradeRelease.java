@@ -1,16 +1,13 @@
 package quorumbook.repl.classroom.grade;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
@@ -23,6 +20,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.room.ClassRecords;
 import quorumbook.repl.classroom.room.ClassRow;
 import quorumbook.repl.classroom.room.FeedbackFiles;
+import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.batch.ClassScores;
 import quorumbook.repl.grading.batch.StoredAttempts;
 import quorumbook.repl.grading.facts.NameList;
@@ -32,9 +30,6 @@ import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
-import quorumbook.repl.grading.roster.Matching;
-import quorumbook.repl.grading.roster.Roster;
-import quorumbook.repl.grading.roster.Student;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Score;
 import quorumbook.repl.grading.rubric.Scored;
@@ -54,13 +49,14 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
             return Page.empty();
         }
         Page.Builder page = Page.builder();
-        Map<ClassRow, Entry> recipients = recipients(warning -> page.line(Span.warning(warning)));
+        List<Recipients.Recipient> recipients =
+                new Recipients(classroom, scores).find(warning -> page.line(Span.warning(warning)));
         for (Assignment assignment : term.assignments()) {
-            List<FeedbackFiles.LearnerGrades> feedback = recipients.entrySet().stream()
-                    .map(each -> FeedbackFiles.LearnerGrades.to(
-                            each.getKey(),
-                            gradedAssignment(assignment, each.getValue(), released.contains(assignment))))
-                    .toList();
+            List<FeedbackFiles.LearnerGrades> feedback = new ArrayList<>();
+            for (Recipients.Recipient each : recipients) {
+                feedback.add(FeedbackFiles.LearnerGrades.to(
+                        each.row(), gradedAssignment(assignment, each, released.contains(assignment))));
+            }
             if (released.contains(assignment)) {
                 lostPassWarning(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
                 long changed = countChangedGrades(classroom.feedback().released(assignment.name()), feedback);
@@ -69,7 +65,7 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
                             "{0} was released before. Learners whose points change now: {1}.",
                             assignment.name(), changed)));
                 }
-                classroom.feedback().release(assignment.name(), feedback);
+                classroom.feedback().release(assignment, feedback);
                 page.line(Span.good(Message.of(
                         "Released {0}. Learners who can see their grades with /feedback: {1}.",
                         assignment.name(), feedback.size())));
@@ -111,68 +107,44 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
                 .count();
     }
 
-    private Map<ClassRow, Entry> recipients(Consumer<String> warnings) throws IOException {
-        Map<String, Entry> entries = new HashMap<>();
-        scores.grades().entries().forEach(entry -> entry.person().keys().forEach(key -> entries.put(key, entry)));
-        Map<Student, Entry> byStudent = new HashMap<>();
-        scores.grades()
-                .entries()
-                .forEach(entry -> entry.person().student().ifPresent(student -> byStudent.put(student, entry)));
-        Map<ClassRow, Entry> recipients = new LinkedHashMap<>();
-        for (ClassRow row : classroom.rows()) {
-            String key = classroom.keys(row).stream().findFirst().orElse("");
-            Entry entry = entries.get(key);
-            if (entry != null && (entry.person().isConfirmed(key) || isOwnWork(entry, row))) {
-                recipients.put(row, entry);
-            } else if (entry != null) {
-                warnings.accept(Message.of(
-                        "{0} gets no feedback, because their grades include work that is not in their folders of the class. If it is theirs, write {0} into their cell of the roster's column 'Quorumbook'.",
-                        key));
-            }
-        }
-        Optional<Matching> rowMatching = scores.gradeClass().roster().map(this::matchRows);
-        for (ClassRow row : classroom.rowsWithoutWork()) {
-            Entry entry = rowMatching.isEmpty()
-                    ? entries.get(row.key())
-                    : byStudent.get(rowMatching.get().matched().get(row.key()));
-            if (entry != null && (entry.person().isConfirmed(row.key()) || isOwnWork(entry, row))) {
-                recipients.put(row, entry);
+    private Feedback.GradedAssignment gradedAssignment(
+            Assignment assignment, Recipients.Recipient recipient, boolean isReleased) {
+        ZonedDateTime due =
+                scores.gradeClass().handIns().deadlines().due(recipient.entry().key(), assignment);
+        boolean isDue = !Instant.now().isBefore(due.plusMinutes(1).toInstant());
+        List<Feedback.GradedExercise> exercises = new ArrayList<>();
+        for (Scored scored :
+                recipient.entry().resultsFor(assignment.exercises()).toList()) {
+            String id = scored.result().exercise();
+            if (recipient.hasRival()) {
+                exercises.add(releasedBefore(recipient.row(), id).orElse(withoutPoints(scored, List.of())));
+            } else if (recipient.withheldMarks().contains(id)) {
+                exercises.add(withoutPoints(scored, List.of()));
+            } else if (!isDue && scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
+                exercises.add(withoutPoints(scored, List.of(Sentence.of(Feedback.NOT_DUE, DueTime.format(due)))));
             } else {
-                warnings.accept(Message.of(
-                        "{0} gets no feedback, because they have handed in nothing here, and it is not clear which student they are. Rename, merge or remove their row under Learners on the class's page.",
-                        row.name()));
+                exercises.add(exercise(scored, isReleased));
             }
         }
-        return recipients;
+        return Feedback.GradedAssignment.of(assignment.name(), assignment.due().toInstant(), exercises);
     }
 
-    /** Matches all rows at once, so that two rows that claim to be the same student both stay unmatched. */
-    private Matching matchRows(Roster roster) {
-        return Matching.of(
-                roster,
-                classroom.rows().stream()
-                        .filter(row -> !row.removed())
-                        .collect(Collectors.toMap(ClassRow::key, ClassRow::identity)));
+    private Optional<Feedback.GradedExercise> releasedBefore(ClassRow row, String exercise) {
+        try {
+            return classroom.feedback().of(row).assignments().stream()
+                    .flatMap(each -> each.exercises().stream())
+                    .filter(each -> each.id().equals(exercise))
+                    .findFirst();
+        } catch (IOException damaged) {
+            // A damaged file must not stop the release that repairs it.
+            return Optional.empty();
+        }
     }
 
-    /** Whether the entry has only this row's work. A typed name could match another learner, in the roster or in an earlier download. */
-    private boolean isOwnWork(Entry entry, ClassRow row) throws IOException {
-        Set<String> texts = classroom.textHashes(row);
-        return entry.person().sources().size() <= 1
-                && entry.results().values().stream()
-                        .map(each -> each.result().submitted())
-                        .allMatch(text -> text.isEmpty() || texts.contains(text));
-    }
-
-    private Feedback.GradedAssignment gradedAssignment(Assignment assignment, Entry entry, boolean isReleased) {
-        List<Scored> learnerResults = entry.resultsFor(assignment.exercises()).toList();
-        return new Feedback.GradedAssignment(
-                assignment.name(),
-                assignment.due().toInstant(),
-                grade(assignment.total().of(learnerResults)),
-                learnerResults.stream()
-                        .map(scored -> exercise(scored, isReleased))
-                        .toList());
+    private static Feedback.GradedExercise withoutPoints(Scored scored, List<Sentence> notes) {
+        Feedback.Grade none =
+                new Feedback.Grade(Optional.empty(), Score.plain(scored.points().max()));
+        return new Feedback.GradedExercise(scored.result().exercise(), none, notes, "", List.of());
     }
 
     /** Builds the feedback for one exercise. The reason for open points is left out, because it may name other learners. */
@@ -190,9 +162,12 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
             notes.add(Feedback.NOTHING_HANDED_IN);
         }
         attempts.translatableLimits(scored.result()).forEach(limit -> notes.add(sentence(limit)));
-        scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
-        notes.addAll(scored.adjustment().notes());
-        notes.addAll(pointsOfChecks(scored));
+        // These notes have numbers, which a learner would take as final.
+        if (!Score.of(scored).needsReview()) {
+            scored.points().capped().ifPresent(why -> notes.add(sentence(why)));
+            notes.addAll(scored.adjustment().notes());
+            notes.addAll(pointsOfChecks(scored));
+        }
         checks.stream()
                 .filter(check ->
                         check.verdict() == Outcome.SKIPPED && check.needs().isEmpty())

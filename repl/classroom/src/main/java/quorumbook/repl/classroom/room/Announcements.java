@@ -48,20 +48,29 @@ public final class Announcements {
 
     /** @throws IllegalArgumentException with a message for the teacher, if the text is empty or too long */
     public synchronized void send(String typedText) throws IOException {
-        store(new Content(appended(content.messages(), typedText), content.answers()));
+        store(new Content(appended(content.messages(), typedText, Optional.empty()), content.answers()));
     }
 
     /** Like {@link #send}, but for one learner. An answer does not expire, however long the learner is away. */
     public synchronized void answer(ClassRow learner, String typedText) throws IOException {
+        sendTo(learner, typedText, Optional.empty());
+    }
+
+    /** Tells the learner that the teacher has lowered their hand without an answer, or has undone that. */
+    public synchronized void reportHand(ClassRow learner, boolean raised) throws IOException {
+        sendTo(learner, raised ? "Your hand is raised." : "Your hand is lowered.", Optional.of(raised));
+    }
+
+    private void sendTo(ClassRow learner, String typedText, Optional<Boolean> handRaised) throws IOException {
         Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.byWorkbook());
         for (Learner workbook : learner.workbooks()) {
             int id = workbook.identity().id();
-            answers.put(id, appended(answers.getOrDefault(id, List.of()), typedText));
+            answers.put(id, appended(answers.getOrDefault(id, List.of()), typedText, handRaised));
         }
         store(new Content(content.messages(), Optional.of(answers)));
     }
 
-    private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typedText) {
+    private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typedText, Optional<Boolean> handRaised) {
         String text = SafeText.message(typedText);
         if (text.isEmpty()) {
             throw new IllegalArgumentException("Type a message first.");
@@ -74,7 +83,7 @@ public final class Announcements {
                 .orElse(0);
         return Stream.concat(
                         earlier.stream().skip(Math.max(0, earlier.size() - MAX_STORED + 1)),
-                        Stream.of(new Inbox.Message(lastId + 1, clock.instant(), text)))
+                        Stream.of(new Inbox.Message(lastId + 1, clock.instant(), text, handRaised)))
                 .toList();
     }
 

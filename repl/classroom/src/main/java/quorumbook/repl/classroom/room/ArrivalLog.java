@@ -9,19 +9,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.Sha256;
+import quorumbook.repl.grading.intake.Arrival;
 
 /** The arrival times of all versions of one workbook's submissions, by the teacher's clock, oldest first. */
 record ArrivalLog(List<Received> versions) {
 
-    /** @param time empty for a file that an earlier release or the teacher stored without an arrival time */
-    record Received(String exercise, String sha256, Optional<Instant> time) {}
+    /**
+     * @param time empty for a file that an earlier release or the teacher stored without an arrival time
+     * @param firstSent present if the workbook could not deliver the version at once
+     */
+    record Received(String exercise, String sha256, Optional<Instant> time, Optional<FirstSent> firstSent) {
+        Arrival arrival() {
+            return time.map(arrived -> firstSent
+                            .map(sent -> Arrival.delayed(arrived, sent.time(), sent.classWasOff()))
+                            .orElse(Arrival.at(arrived)))
+                    .orElse(Arrival.UNKNOWN);
+        }
+    }
+
+    /** @param time according to the workbook, which a learner could have modified */
+    record FirstSent(Instant time, boolean classWasOff) {}
 
     static ArrivalLog read(Path file) throws IOException {
         return Files.exists(file) ? Json.readFile(file, ArrivalLog.class) : new ArrivalLog(List.of());
     }
 
-    ArrivalLog with(String exercise, byte[] submission, Instant time) {
-        return with(new Received(exercise, Sha256.of(submission), Optional.of(time)));
+    ArrivalLog with(String exercise, byte[] submission, Instant time, Optional<FirstSent> firstSent) {
+        return with(new Received(exercise, Sha256.of(submission), Optional.of(time), firstSent));
     }
 
     /** Returns a log that also lists this stored file, without a time, if it is not listed yet. */
@@ -29,7 +43,7 @@ record ArrivalLog(List<Received> versions) {
         String sha256 = Sha256.of(stored);
         return versions.stream().anyMatch(each -> each.exercise.equals(exercise) && each.sha256.equals(sha256))
                 ? this
-                : with(new Received(exercise, sha256, Optional.empty()));
+                : with(new Received(exercise, sha256, Optional.empty(), Optional.empty()));
     }
 
     private ArrivalLog with(Received next) {

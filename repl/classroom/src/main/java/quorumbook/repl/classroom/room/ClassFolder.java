@@ -16,7 +16,8 @@ import quorumbook.repl.file.PrivateFiles;
  *   <li>{@code learners/ID.json} with a learner's name, folder, progress, raised hand and the hash of the token;
  *   <li>{@code messages.json} with the teacher's last ten messages, and the last ten answers to each workbook;
  *   <li>{@code register.json} with the renamed, merged and removed workbooks, and whether joining is closed;
- *   <li>{@code arrivals/LEARNER.json} with the exercise, SHA-256 and time of each version;
+ *   <li>{@code arrivals/LEARNER.json} with the exercise, SHA-256 and time of each version, and when it was first sent;
+ *   <li>{@code uptime.json} with the periods in which the class was running;
  *   <li>{@code feedback/ASSIGNMENT.json} with the released grades, and the workbooks that may read each.
  * </ul>
  *
@@ -88,6 +89,10 @@ public final class ClassFolder implements AutoCloseable {
 
     Path messages() {
         return root.resolve(STATE).resolve("messages.json");
+    }
+
+    Path uptime() {
+        return root.resolve(STATE).resolve("uptime.json");
     }
 
     Path root() {

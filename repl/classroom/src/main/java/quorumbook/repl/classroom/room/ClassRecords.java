@@ -30,6 +30,7 @@ import quorumbook.repl.grading.intake.Revision;
 public final class ClassRecords {
     private final Path root;
     private final List<ClassRow> rows;
+    private final FeedbackFiles feedback;
     private final Function<Path, Optional<String>> keys;
 
     private record StoredVersion(String exercise, String sha256) {}
@@ -37,6 +38,7 @@ public final class ClassRecords {
     private ClassRecords(Path root, List<ClassRow> rows, Function<Path, Optional<String>> keys) {
         this.root = root;
         this.rows = rows;
+        this.feedback = new FeedbackFiles(root);
         this.keys = keys;
     }
 
@@ -95,7 +97,7 @@ public final class ClassRecords {
     }
 
     public FeedbackFiles feedback() {
-        return new FeedbackFiles(root);
+        return feedback;
     }
 
     /** Drops removed learners' submissions. To those of the class's other learners, adds the name and the versions with their times. */
@@ -125,10 +127,7 @@ public final class ClassRecords {
         return log.versions().stream()
                 .filter(each -> exercises.contains(each.exercise()))
                 .flatMap(each -> Optional.ofNullable(files.get(new StoredVersion(each.exercise(), each.sha256())))
-                        .flatMap(file -> Revision.of(
-                                each.exercise(),
-                                file,
-                                each.time().map(Arrival::at).orElse(Arrival.UNKNOWN)))
+                        .flatMap(file -> Revision.of(each.exercise(), file, each.arrival()))
                         .stream())
                 .toList();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.grading.intake.Identity;
@@ -34,16 +35,33 @@ public record ClassRow(String name, List<Learner> workbooks, boolean removed) {
 
     /** The identity that is matched with the roster. The number in "Ana (2)" is left out, since that learner claims to be Ana too. */
     public Identity identity() {
+        return identityOf(name);
+    }
+
+    private static Identity identityOf(String name) {
         return new Identity(NUMBER_SUFFIX.matcher(name).replaceFirst(""), Identity.Site.CLASSROOM, "", "");
+    }
+
+    /** The names with which the row's workbooks joined. */
+    Stream<Identity> joinedAs() {
+        return workbooks.stream().map(each -> identityOf(each.identity().name()));
+    }
+
+    /** The id of the row's oldest workbook. */
+    int firstJoined() {
+        return workbooks.stream().mapToInt(each -> each.identity().id()).min().orElseThrow();
     }
 
     public boolean hasNumberSuffix() {
         return NUMBER_SUFFIX.matcher(name).find();
     }
 
-    /** The most recent request for help (a "raised hand") among the row's workbooks. */
+    /** The most recent request for help (a "raised hand") among the row's workbooks. A lowered one comes last. */
     public Optional<Learner.Hand> hand() {
-        return workbooks.stream().flatMap(each -> each.hand().stream()).max(Comparator.comparing(Learner.Hand::raised));
+        return workbooks.stream()
+                .flatMap(each -> each.hand().stream())
+                .max(Comparator.comparing(Learner.Hand::stillRaised)
+                        .thenComparing(each -> each.lowered().orElse(each.raised())));
     }
 
     List<String> tokenHashes() {

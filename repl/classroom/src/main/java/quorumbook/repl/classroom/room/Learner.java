@@ -4,19 +4,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Json;
+import quorumbook.repl.classroom.protocol.Limits;
+import quorumbook.repl.classroom.protocol.RefusedException;
 
 /**
  * Everything that is stored about one learner, except their submissions.
  *
  * @param exercises the progress in each exercise that the learner has opened, by the exercise's id
  * @param handedIn the ids of the exercises for which a submission is stored
- * @param hand the learner's open request for help (a "raised hand")
+ * @param hand the learner's latest request for help (a "raised hand"), which the teacher may have lowered
  */
 public record Learner(
         Identity identity,
@@ -43,27 +47,44 @@ public record Learner(
      */
     public record Identity(int id, String name, String folder, String tokenHash) {}
 
-    public record Hand(Instant raised, HelpRequest request) {
+    /** @param lowered when the teacher lowered the hand; the request is kept, so that this can be undone */
+    public record Hand(Instant raised, HelpRequest request, Optional<Instant> lowered) {
+        private static final String SEPARATOR = " · ";
+
+        public boolean stillRaised() {
+            return lowered.isEmpty();
+        }
+
         public boolean isFromEarlierMeeting(Instant now) {
             return raised.plus(LONGEST_MEETING).isBefore(now);
         }
 
         /** Changes when the request changes, so that the teacher cannot dismiss a question that they have not seen. */
         public String version() {
-            return Integer.toHexString(hashCode());
+            return Integer.toHexString(Objects.hash(raised, request));
         }
 
         /** Appends this unanswered question to the next question. For an hour after raising the hand, the learner keeps their place. */
         Hand followedBy(HelpRequest next, Instant now) {
             String earlier = request.question();
-            String joinedQuestions = earlier.isEmpty() ? next.question() : next.question() + " · " + earlier;
-            String question = earlier.startsWith(next.question()) ? earlier : joinedQuestions;
+            boolean isRepeated =
+                    next.question().isEmpty() || (earlier + SEPARATOR).startsWith(next.question() + SEPARATOR);
+            String joinedQuestions = earlier.isEmpty() ? next.question() : next.question() + SEPARATOR + earlier;
+            String question = isRepeated ? earlier : joinedQuestions;
+            if (question.codePointCount(0, question.length()) > Limits.OPEN_QUESTIONS_LENGTH) {
+                throw new RefusedException(
+                        RefusedException.TOO_LARGE,
+                        Texts.of(
+                                "This question is not sent, because your open questions would have more than {0} characters. Wait for an answer, or take them back with /ask --cancel.",
+                                Limits.OPEN_QUESTIONS_LENGTH));
+            }
             boolean keepsPlace = raised.plus(Duration.ofHours(1)).isAfter(now);
             HelpRequest requestWithCode =
                     next.lines().isEmpty() && next.program().isEmpty() ? request : next;
             return new Hand(
                     keepsPlace ? raised : now,
-                    new HelpRequest(question, requestWithCode.lines(), requestWithCode.program()));
+                    new HelpRequest(question, requestWithCode.lines(), requestWithCode.program()),
+                    Optional.empty());
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.classroom.protocol.Json;
 
@@ -14,6 +15,7 @@ public final class Member {
     private final Path file;
     private volatile Learner learner;
     private volatile Instant lastContact;
+    private volatile List<ArrivalLog.Received> arrivals = List.of();
 
     Member(Path file, Learner learner, Instant lastContact) {
         this.file = file;
@@ -27,6 +29,15 @@ public final class Member {
 
     Learner learner() {
         return learner;
+    }
+
+    /** A copy of the workbook's {@link ArrivalLog}, which the teacher's page needs several times a second. */
+    List<ArrivalLog.Received> arrivals() {
+        return arrivals;
+    }
+
+    void readArrivals(Path root) throws IOException {
+        arrivals = ArrivalLog.read(ClassFolder.arrivals(root, identity())).versions();
     }
 
     Instant lastContact() {

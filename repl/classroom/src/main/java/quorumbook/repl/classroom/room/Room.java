@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
@@ -38,10 +40,18 @@ public final class Room {
     private final Runnable onChange;
     private final Map<String, Member> byTokenHash = new ConcurrentHashMap<>();
     private final FeedbackFiles feedback;
+    private final Uptime uptime;
     private int lastId;
     private volatile Register register;
 
-    private Room(ClassFolder folder, Curriculum curriculum, InstantSource clock, Runnable onChange, Register register) {
+    private Room(
+            ClassFolder folder,
+            Curriculum curriculum,
+            InstantSource clock,
+            Runnable onChange,
+            Register register,
+            Uptime uptime) {
+        this.uptime = uptime;
         this.register = register;
         this.folder = folder;
         this.feedback = new FeedbackFiles(folder.root());
@@ -61,11 +71,25 @@ public final class Room {
             Runnable onChange,
             Consumer<String> warnings)
             throws IOException {
-        Room room = new Room(folder, curriculum, clock, onChange, Register.read(ClassFolder.register(folder.root())));
+        Room room = new Room(
+                folder,
+                curriculum,
+                clock,
+                onChange,
+                Register.read(ClassFolder.register(folder.root())),
+                new Uptime(folder.uptime(), clock, warnings));
         for (String name : ClassFolder.names(folder.learners())) {
             if (name.matches(ClassFolder.LEARNER_FILE)) {
                 room.lastId = Math.max(room.lastId, Integer.parseInt(name.replace(".json", "")));
                 room.load(folder.learners().resolve(name), warnings);
+            }
+        }
+        for (Member member : room.byTokenHash.values()) {
+            try {
+                member.readArrivals(folder.root());
+            } catch (IOException e) {
+                warnings.accept(Texts.of(
+                        "{0}. Restore it from a backup. Until then, that learner cannot hand in.", e.getMessage()));
             }
         }
         return room;
@@ -83,6 +107,17 @@ public final class Room {
 
     public Curriculum curriculum() {
         return curriculum;
+    }
+
+    public Uptime uptime() {
+        return uptime;
+    }
+
+    /** The versions that the row's workbooks have handed in. */
+    List<ArrivalLog.Received> arrivals(ClassRow row) {
+        return row.workbooks().stream()
+                .flatMap(each -> member(each).arrivals().stream())
+                .toList();
     }
 
     /** Returns the current state of each learner whose row is not removed. */
@@ -263,23 +298,61 @@ public final class Room {
         update(
                 member,
                 learner -> learner.withHand(learner.hand()
+                        .filter(Learner.Hand::stillRaised)
                         .map(earlier -> earlier.followedBy(request, now))
-                        .or(() -> Optional.of(new Learner.Hand(now, request)))));
+                        .or(() -> Optional.of(new Learner.Hand(now, request, Optional.empty())))));
     }
 
-    /** Dismisses the row's requests for help. If a version is given, dismisses only the request with that {@link Learner.Hand#version}. */
-    public void lowerHand(int rowId, Optional<String> version) throws IOException {
-        Predicate<Learner.Hand> isUnread =
-                hand -> version.isPresent() && !version.get().equals(hand.version());
-        for (Learner workbook : row(rowId).workbooks()) {
-            update(member(workbook), learner -> learner.withHand(learner.hand().filter(isUnread)));
+    /** Deletes the requests for help of the member's row, with the code that they share. */
+    public void withdrawHand(Member member) throws IOException {
+        for (Learner workbook : rowOf(member).workbooks()) {
+            update(member(workbook), learner -> learner.withHand(Optional.empty()));
         }
     }
 
-    public void handIn(Member member, String exerciseId, byte[] submission) throws IOException {
+    /**
+     * Lowers the row's hand that has this {@link Learner.Hand#version}, or undoes that.
+     *
+     * @return false if there is no such hand, because the learner has changed it or a second click has come too late
+     */
+    public boolean setHandRaised(int rowId, String version, boolean raised) throws IOException {
+        Optional<Instant> lowered = raised ? Optional.empty() : Optional.of(clock.instant());
+        return changeHand(
+                rowId,
+                hand -> hand.stillRaised() != raised && hand.version().equals(version),
+                hand -> Optional.of(new Learner.Hand(hand.raised(), hand.request(), lowered)));
+    }
+
+    /** Deletes the answered request that has this {@link Learner.Hand#version}, with the code that it shares. */
+    public void removeHand(int rowId, String version) throws IOException {
+        changeHand(rowId, hand -> hand.version().equals(version), hand -> Optional.empty());
+    }
+
+    private boolean changeHand(
+            int rowId, Predicate<Learner.Hand> isMeant, Function<Learner.Hand, Optional<Learner.Hand>> change)
+            throws IOException {
+        for (Learner workbook : row(rowId).workbooks()) {
+            Member member = member(workbook);
+            synchronized (member) {
+                if (member.learner().hand().filter(isMeant).isPresent()) {
+                    update(member, learner -> learner.withHand(learner.hand().flatMap(change)));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** @param waited the time since the learner first sent this text */
+    public void handIn(Member member, String exerciseId, byte[] submission, Duration waited) throws IOException {
         Curriculum.Exercise exercise = exercise(exerciseId);
+        Instant now = clock.instant();
+        Instant sent = now.minus(waited);
+        Optional<ArrivalLog.FirstSent> firstSent =
+                waited.isZero() ? Optional.empty() : Optional.of(new ArrivalLog.FirstSent(sent, uptime.wasOffAt(sent)));
         synchronized (member) {
-            new SubmissionStore(folder).store(member.identity(), exercise, submission, clock.instant());
+            new SubmissionStore(folder).store(member.identity(), exercise, submission, now, firstSent);
+            member.readArrivals(folder.root());
             update(member, learner -> learner.withHandedIn(exercise.id()));
         }
     }
@@ -288,11 +361,11 @@ public final class Room {
      * Stores the hand-in if none is stored yet, and refuses it if different work is stored. If the two files differ only in what
      * {@link Welcome#digest} ignores, the stored file stays, because it may have arrived before the deadline.
      */
-    public void handInIfNew(Member member, String exerciseId, byte[] submission) throws IOException {
+    public void handInIfNew(Member member, String exerciseId, byte[] submission, Duration waited) throws IOException {
         synchronized (member) {
             Optional<String> stored = new SubmissionStore(folder).digest(member.identity(), exercise(exerciseId));
             if (stored.isEmpty()) {
-                handIn(member, exerciseId, submission);
+                handIn(member, exerciseId, submission, waited);
             } else if (!stored.get().equals(Welcome.digest(new String(submission, StandardCharsets.UTF_8)))) {
                 throw new RefusedException(
                         RefusedException.HAS_OTHER_WORK,

@@ -23,7 +23,12 @@ record SubmissionStore(ClassFolder folder) {
     private static final int BLOCK_BYTES = 4096;
 
     /** Copies the previous version to {@code earlier/} first, so that a crash at any point loses no acknowledged version. */
-    void store(Learner.Identity learner, Curriculum.Exercise exercise, byte[] submission, Instant now)
+    void store(
+            Learner.Identity learner,
+            Curriculum.Exercise exercise,
+            byte[] submission,
+            Instant now,
+            Optional<ArrivalLog.FirstSent> firstSent)
             throws IOException {
         Path currentFolder = PrivateFiles.folder(folder.submissions()).resolve(learner.folder());
         Path earlierFolder = PrivateFiles.folder(folder.earlierVersions()).resolve(learner.folder());
@@ -40,10 +45,10 @@ record SubmissionStore(ClassFolder folder) {
                         log,
                         ArrivalLog.read(log)
                                 .withFileIfMissing(exercise.id(), before)
-                                .with(exercise.id(), submission, now));
+                                .with(exercise.id(), submission, now, firstSent));
             }
         } else {
-            Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now));
+            Json.writeFile(log, ArrivalLog.read(log).with(exercise.id(), submission, now, firstSent));
         }
         // Write the file even if it is unchanged: the process that wrote it may have been killed before its last fsync.
         PrivateFiles.write(file, submission);

@@ -1,6 +1,7 @@
 package quorumbook.repl.classroom.room;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.rubric.CourseChecks;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Score;
+import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
 import quorumbook.repl.grading.term.Term;
 
@@ -34,7 +36,18 @@ public final class TermFiles {
     private @Nullable Applied applied;
 
     /** The files as applied to the class. {@code problems} lists mistakes in the files and remarks about the files, for the teacher. */
-    public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {}
+    public record Applied(People people, Deadlines deadlines, Optional<Rubric> rubric, List<String> problems) {
+        public DueDate dueDate(Room room, ClassRow row, Assignment assignment) {
+            Instant due = deadlines.due(row.key(), assignment).toInstant();
+            return new DueDate(
+                    assignment.name(),
+                    assignment.exercises(),
+                    due,
+                    rubric.map(points -> worth(assignment.exercises(), points)),
+                    Optional.of(due.isAfter(assignment.due().toInstant())),
+                    Optional.of(HandInTimes.of(room.arrivals(row), assignment.exercises(), due)));
+        }
+    }
 
     /** @throws IllegalArgumentException for a mistake in either file, or in the term's rubric */
     public TermFiles(Optional<Path> roster, Optional<Path> term, CourseContent courseContent) {
@@ -78,7 +91,7 @@ public final class TermFiles {
         List<?> inputs = List.of(students, assignments, points, learners, List.copyOf(problems));
         if (applied == null || !inputs.equals(lastInputs)) {
             People people = People.of(learners, learners.rows().keySet(), students);
-            Deadlines deadlines = Deadlines.of(assignments, people, problems::add);
+            Deadlines deadlines = RowDeadlines.of(assignments, people, rows, problems::add);
             students.map(Roster::remarks).ifPresent(problems::addAll);
             problems.addAll(assignments.remarksWith(deadlines.unmatchedExtensions()));
             applied = new Applied(people, deadlines, points, problems);
@@ -92,13 +105,9 @@ public final class TermFiles {
             return List.of();
         }
         Applied files = applyTo(room.rows());
-        Deadlines deadlines = files.deadlines();
-        return deadlines.term().assignments().stream()
-                .map(each -> new DueDate(
-                        each.name(),
-                        each.exercises(),
-                        deadlines.due(member.identity().folder(), each).toInstant(),
-                        files.rubric().map(points -> worth(each.exercises(), points))))
+        ClassRow row = room.rowOf(member);
+        return files.deadlines().term().assignments().stream()
+                .map(each -> files.dueDate(room, row, each))
                 .toList();
     }
 

@@ -12,7 +12,11 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.Json;
@@ -21,6 +25,7 @@ import quorumbook.repl.classroom.room.ClassFolder;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.classroom.room.TermFiles;
+import quorumbook.repl.classroom.room.Uptime;
 import quorumbook.repl.net.ListenOptions;
 import quorumbook.repl.net.http.PageGuard;
 import quorumbook.repl.net.http.PageUpdates;
@@ -83,12 +88,14 @@ public final class ClassroomServer implements Closeable {
             previous.filter(old -> !old.equals(invitation))
                     .ifPresent(old -> warnings.accept(invitationChangedWarning(old)));
 
+            Consumer<Exception> storageFailures = storageWarning(root, clock, warnings);
+            resources.push(keepRecording(room.uptime(), storageFailures));
             LearnerEndpoint endpoint = new LearnerEndpoint(
                     room,
                     termFiles,
                     announcements,
                     new AccessControl(room, settings.joinCode(), clock),
-                    storageWarning(root, clock, warnings),
+                    storageFailures,
                     notifications);
             WebServer learners = WebServer.start(config -> {
                 Connectors.tls(config, learnerSocket, identity.serverContext());
@@ -107,6 +114,25 @@ public final class ClassroomServer implements Closeable {
             close();
             throw e;
         }
+    }
+
+    /** Records the uptime until the result is closed. */
+    private static Closeable keepRecording(Uptime uptime, Consumer<Exception> storageFailures) {
+        Runnable record = () -> {
+            try {
+                uptime.record();
+            } catch (IOException e) {
+                storageFailures.accept(e);
+            }
+        };
+        record.run();
+        ScheduledExecutorService timer = DaemonThreads.scheduler("quorumbook-uptime", 1);
+        long seconds = Uptime.INTERVAL.toSeconds();
+        Future<?> unused = timer.scheduleWithFixedDelay(record, seconds, seconds, TimeUnit.SECONDS);
+        return () -> {
+            timer.shutdown();
+            record.run();
+        };
     }
 
     /** Binds the learners' port. Only a new class falls back to a free port: learners who have joined would not find the new port. */

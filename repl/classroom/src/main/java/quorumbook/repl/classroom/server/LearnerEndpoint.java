@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
@@ -57,9 +56,7 @@ record LearnerEndpoint(
         config.routes.post(
                 Endpoints.PROGRESS, request -> room.report(sender(request), read(request, ProgressUpdate.class)));
         config.routes.put(Endpoints.HAND, this::raiseHand);
-        config.routes.delete(
-                Endpoints.HAND,
-                request -> room.lowerHand(room.rowOf(sender(request)).id(), Optional.empty()));
+        config.routes.delete(Endpoints.HAND, request -> room.withdrawHand(sender(request)));
         config.routes.put(Endpoints.SUBMISSIONS + "<exercise>", this::handIn);
         config.routes.get(Endpoints.FEEDBACK, request -> respond(request, room.feedback(sender(request))));
         config.routes.get(Endpoints.INBOX, this::poll);
@@ -80,10 +77,13 @@ record LearnerEndpoint(
         Member member = sender(request);
         String exercise = request.pathParam("exercise");
         byte[] submission = body(request, Limits.SUBMISSION_BYTES);
+        String seconds = Objects.requireNonNullElse(request.queryParam(Endpoints.WAITED), "0");
+        // A workbook whose clock has jumped by decades must still be able to hand in.
+        Duration waited = Duration.ofSeconds(seconds.matches("\\d{1,9}") ? Long.parseLong(seconds) : 0);
         if (request.queryParam(Endpoints.ONLY_IF_NEW) == null) {
-            room.handIn(member, exercise, submission);
+            room.handIn(member, exercise, submission, waited);
         } else {
-            room.handInIfNew(member, exercise, submission);
+            room.handInIfNew(member, exercise, submission, waited);
         }
         notifications.accept(
                 Texts.of("{0} has handed in {1}.", room.rowOf(member).name(), exercise));

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Announcements;
 import quorumbook.repl.classroom.room.ClassRow;
+import quorumbook.repl.classroom.room.Learner;
 import quorumbook.repl.classroom.room.Room;
 import quorumbook.repl.classroom.room.RowEditor;
 import quorumbook.repl.classroom.room.TermFiles;
@@ -20,6 +22,7 @@ import quorumbook.repl.classroom.view.Enrolment;
 import quorumbook.repl.classroom.view.PageModel;
 import quorumbook.repl.classroom.view.RecordedCase;
 import quorumbook.repl.classroom.view.RowForm;
+import quorumbook.repl.classroom.view.Schedule;
 import quorumbook.repl.classroom.view.SharedWork;
 import quorumbook.repl.classroom.view.ViewOptions;
 import quorumbook.repl.i18n.Translator;
@@ -56,11 +59,7 @@ record TeacherPage(
             announcements.send(request.body());
             updates.signal();
         });
-        config.routes.delete(guard.path("hands/{learner}"), this::lowerHand);
-        config.routes.post(guard.path("hands/{learner}"), request -> {
-            announcements.answer(room.row(rowId(request)), request.body());
-            lowerHand(request);
-        });
+        installHands(config);
         installRowEditor(config);
         installProblemPages(config);
         config.routes.exception(
@@ -77,8 +76,43 @@ record TeacherPage(
         });
     }
 
-    private void lowerHand(Context request) throws IOException {
-        room.lowerHand(rowId(request), Optional.ofNullable(request.queryParam("version")));
+    private void installHands(JavalinConfig config) {
+        String path = guard.path("hands/{learner}");
+        config.routes.post(path, request -> {
+            announcements.answer(room.row(rowId(request)), request.body());
+            room.removeHand(rowId(request), version(request));
+            reportHand(
+                    request,
+                    Texts.of("Sent. The hand is lowered."),
+                    Texts.of("Sent. The hand stays raised, because there is a question that you have not seen."));
+        });
+        config.routes.delete(path, request -> {
+            setHandRaised(request, false);
+            reportHand(
+                    request,
+                    Texts.of("The hand is lowered. You can undo that under Lowered hands."),
+                    Texts.of("The hand stays raised, because there is a question that you have not seen."));
+        });
+        config.routes.put(path, request -> setHandRaised(request, true));
+    }
+
+    private void setHandRaised(Context request, boolean raised) throws IOException {
+        if (room.setHandRaised(rowId(request), version(request), raised)) {
+            announcements.reportHand(room.row(rowId(request)), raised);
+        }
+    }
+
+    private void reportHand(Context request, String ifLowered, String ifRaised) {
+        boolean isRaised = room.row(rowId(request))
+                .hand()
+                .filter(Learner.Hand::stillRaised)
+                .isPresent();
+        request.contentType(TEXT).result(Translator.current().text(isRaised ? ifRaised : ifLowered));
+    }
+
+    /** The version of the hand that the teacher has seen. A request without one lowers no hand. */
+    private static String version(Context request) {
+        return Objects.requireNonNullElse(request.queryParam("version"), "");
     }
 
     private void installProblemPages(JavalinConfig config) {
@@ -135,7 +169,10 @@ record TeacherPage(
                 announcements.after(0),
                 options,
                 clock.instant(),
-                files.deadlines().term(),
+                new Schedule(
+                        files.deadlines().term(),
+                        assignment -> rows.stream()
+                                .collect(Collectors.toMap(ClassRow::id, row -> files.dueDate(room, row, assignment)))),
                 Enrolment.of(rows, files, room.isJoiningClosed()));
     }
 

@@ -1,8 +1,10 @@
 package quorumbook.repl.classroom.view;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.CheckSummary;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
@@ -10,7 +12,12 @@ import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Learner;
 
 /** The learners whom the teacher may want to visit. In projector mode the entries have no names and no text that learners typed. */
-public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stuck, List<NotStarted> notStarted) {
+public record Attention(
+        List<Hand> hands,
+        List<Hand> olderHands,
+        List<Hand> loweredHands,
+        List<Stuck> stuck,
+        List<NotStarted> notStarted) {
     /** A request for help. {@code learner} is the learner's id, or 0 in projector mode. {@code waiting} is the formatted waiting time. */
     public record Hand(
             int learner,
@@ -46,16 +53,35 @@ public record Attention(List<Hand> hands, List<Hand> olderHands, List<Stuck> stu
                         .isPresent())
                 .map(each -> new NotStarted(projector ? "" : each.name(), where(each, focus)))
                 .toList();
-        return new Attention(hands(learners, true, projector), hands(learners, false, projector), stuck, notStarted);
+        return new Attention(
+                hands(learners, true, projector),
+                hands(learners, false, projector),
+                projector ? List.of() : loweredHands(learners),
+                stuck,
+                notStarted);
     }
 
     private static List<Hand> hands(List<LearnerStatus> learners, boolean recent, boolean projector) {
         return learners.stream()
-                .filter(each -> each.learner().hand().isPresent() && each.hasRecentHand() == recent)
+                .filter(each ->
+                        each.learner().hand().filter(Learner.Hand::stillRaised).isPresent()
+                                && each.hasRecentHand() == recent)
                 .sorted(Comparator.comparing((LearnerStatus each) -> !each.isConnected())
                         .thenComparing(
                                 each -> each.learner().hand().orElseThrow().raised()))
                 .map(each -> hand(each, projector))
+                .toList();
+    }
+
+    /** The hands that the teacher has lowered in this meeting, the latest first. */
+    private static List<Hand> loweredHands(List<LearnerStatus> learners) {
+        Function<LearnerStatus, Instant> lowered =
+                each -> each.learner().hand().flatMap(Learner.Hand::lowered).orElse(Instant.EPOCH);
+        return learners.stream()
+                .filter(each ->
+                        lowered.apply(each).plus(Learner.LONGEST_MEETING).isAfter(each.now()))
+                .sorted(Comparator.comparing(lowered).reversed())
+                .map(each -> hand(each, false))
                 .toList();
     }
 

@@ -3,7 +3,6 @@ package quorumbook.repl.classroom.view;
 import java.text.Collator;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.classroom.room.Room;
-import quorumbook.repl.grading.term.Term;
 
 /**
  * The part of the teacher's page that changes. In projector mode this model holds no learner's name, so no template can show a name.
@@ -43,16 +41,13 @@ public record Dashboard(
         Enrolment enrolment) {
     private static final int MAX_FAILURES = 8;
 
-    /** How many learners are in one state of the exercise in focus. */
-    public record Share(CellState state, String label, int learners) {}
-
     public static Dashboard of(
             Curriculum curriculum,
             List<Room.Presence> room,
             Inbox sentMessages,
             ViewOptions options,
             Instant now,
-            Term term,
+            Schedule schedule,
             Enrolment enrolment) {
         List<LearnerStatus> all = room.stream()
                 .map(each -> new LearnerStatus(each.learner(), each.lastContact(), curriculum, now))
@@ -61,7 +56,8 @@ public record Dashboard(
         List<LearnerStatus> members = filter(all, each -> !each.learner().left());
         Optional<Curriculum.Exercise> chosen = curriculum.exercise(options.exercise());
         Optional<Curriculum.Exercise> focus = chosen.or(() -> mostOpenedExercise(curriculum, members))
-                .or(() -> term.current(now)
+                .or(() -> schedule.term()
+                        .current(now)
                         .flatMap(due -> due.exercises().stream().findFirst())
                         .flatMap(curriculum::exercise))
                 .or(() -> curriculum.exercises().stream().findFirst());
@@ -70,7 +66,7 @@ public record Dashboard(
                 members.size(),
                 filter(members, LearnerStatus::isConnected).size(),
                 focus.map(Curriculum.Exercise::name).orElse(""),
-                focus.map(exercise -> shares(exercise, members)).orElse(List.of()),
+                focus.map(exercise -> Share.allOf(exercise, members)).orElse(List.of()),
                 focus.map(exercise -> filter(
                                         all, each -> each.learner().handedIn().contains(exercise.id()))
                                 .size())
@@ -83,12 +79,7 @@ public record Dashboard(
                         .map(first -> RecordedCase.link(exercise, first))),
                 focus.map(exercise -> Histogram.of(exercise, members)).orElse(List.of()),
                 focus.map(exercise -> QuizTally.of(exercise, members)).orElse(List.of()),
-                Grid.of(
-                        curriculum,
-                        all,
-                        focus,
-                        focus.flatMap(exercise -> term.findByExercise(exercise.id())),
-                        options.projector()),
+                Grid.of(curriculum, all, focus, schedule, options.projector()),
                 options.projector() ? "" : lastMessage(sentMessages, now),
                 options.projector() ? enrolment.withoutNames() : enrolment);
     }
@@ -110,20 +101,6 @@ public record Dashboard(
         return curriculum.exercises().stream()
                 .filter(each -> byExercise.containsKey(each.id()))
                 .max(Comparator.comparing(each -> byExercise.getOrDefault(each.id(), 0L)));
-    }
-
-    private static List<Share> shares(Curriculum.Exercise exercise, List<LearnerStatus> members) {
-        List<Share> shares = new ArrayList<>();
-        for (CellState state : List.of(CellState.PASSED, CellState.FAILED, CellState.UNKNOWN, CellState.WORKING)) {
-            int count = filter(members, each -> each.state(exercise) == state).size();
-            if (count > 0 || state != CellState.UNKNOWN) {
-                shares.add(new Share(state, state.label(), count));
-            }
-        }
-        int notStarted =
-                filter(members, each -> !each.state(exercise).isStarted()).size();
-        shares.add(new Share(CellState.OPENED, "not started", notStarted));
-        return shares;
     }
 
     /**

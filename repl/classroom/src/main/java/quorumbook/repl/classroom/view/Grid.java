@@ -1,34 +1,63 @@
 package quorumbook.repl.classroom.view;
 
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.ExerciseProgress;
+import quorumbook.repl.classroom.protocol.Timing;
 import quorumbook.repl.classroom.room.Curriculum;
+import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.term.Assignment;
 
-/** The table of learners and exercises. Its columns are the exercises of the focused exercise's assignment, or else of its chapter. */
+/**
+ * The table of learners and exercises. Its columns are the exercises of the focused exercise's assignment, or else of its chapter. The
+ * projector gets no rows, and shows each column's shares.
+ */
 public record Grid(Optional<Assignment> assignment, String chapter, List<Column> columns, List<Row> rows) {
-    public record Column(String exercise, String name, boolean inFocus) {}
+    private static final DateTimeFormatter DAY_AND_TIME = DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT);
+
+    public record Column(String exercise, String name, boolean inFocus, List<Share> shares) {}
 
     /**
      * One learner.
      *
      * @param key identifies the row between updates
      * @param flag "hand" (asks for help), "stuck", "away", "left" or empty
+     * @param lesson the open lesson
      * @param passed how many exercises of the whole course the learner has passed
      */
-    public record Row(int key, String name, String flag, String flagText, long passed, List<GridCells.Cell> cells) {}
+    public record Row(
+            int key,
+            String name,
+            String flag,
+            String flagText,
+            String lesson,
+            long passed,
+            List<GridCells.Cell> cells,
+            List<Note> notes) {}
+
+    /** A learner's extension or late work, in a few words. {@code detail} has whole sentences. */
+    public record Note(String cssClass, String text, String detail) {}
 
     /** The learners must be sorted by name. */
     static Grid of(
             Curriculum curriculum,
             List<LearnerStatus> learners,
             Optional<Curriculum.Exercise> focus,
-            Optional<Assignment> assignment,
+            Schedule schedule,
             boolean projector) {
+        Optional<Assignment> assignment =
+                focus.flatMap(exercise -> schedule.term().findByExercise(exercise.id()));
+        List<LearnerStatus> members =
+                learners.stream().filter(each -> !each.learner().left()).toList();
         String chapter = focus.map(Curriculum.Exercise::chapter).orElse("");
         List<Curriculum.Exercise> shownExercises = curriculum.exercises().stream()
                 .filter(each -> assignment
@@ -39,14 +68,19 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                 .map(each -> new Column(
                         each.id(),
                         each.name(),
-                        focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id()))))
+                        focus.map(Curriculum.Exercise::id).equals(Optional.of(each.id())),
+                        Share.allOf(each, members)))
                 .toList();
-        GridCells cells = new GridCells(shownExercises);
         return new Grid(
-                assignment, chapter, columns, projector ? anonymousRows(learners, cells) : namedRows(learners, cells));
+                assignment,
+                chapter,
+                columns,
+                projector ? List.of() : rows(learners, new GridCells(shownExercises), assignment, schedule));
     }
 
-    private static List<Row> namedRows(List<LearnerStatus> learners, GridCells cells) {
+    private static List<Row> rows(
+            List<LearnerStatus> learners, GridCells cells, Optional<Assignment> assignment, Schedule schedule) {
+        Map<Integer, DueDate> dueDates = assignment.map(schedule.dueDates()).orElse(Map.of());
         return learners.stream()
                 .sorted(Comparator.comparing(each -> each.learner().left()))
                 .map(each -> {
@@ -58,21 +92,44 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
                         case "stuck" -> Texts.of("stuck");
                         default -> "";
                     };
-                    return new Row(
-                            each.learner().identity().id(), each.name(), flag, text, passed(each), cells.of(each));
+                    int id = each.learner().identity().id();
+                    List<Note> notes = Optional.ofNullable(dueDates.get(id))
+                            .map(date -> notes(date, assignment.orElseThrow()))
+                            .orElse(List.of());
+                    String lesson = each.curriculum()
+                            .lessons()
+                            .getOrDefault(each.learner().activity().lesson(), "");
+                    return new Row(id, each.name(), flag, text, lesson, passed(each), cells.of(each), notes);
                 })
                 .toList();
     }
 
-    /** Returns rows sorted by progress and without flags, because alphabetical order or a request for help would reveal whose row it is. */
-    private static List<Row> anonymousRows(List<LearnerStatus> learners, GridCells cells) {
-        List<Row> rows = new ArrayList<>();
-        learners.stream()
-                .filter(each -> !each.learner().left())
-                .sorted(Comparator.comparingLong((LearnerStatus each) -> -passed(each))
-                        .thenComparing(each -> each.learner().identity().tokenHash()))
-                .forEach(each -> rows.add(new Row(rows.size() + 1, "", "", "", passed(each), cells.of(each))));
-        return rows;
+    private static List<Note> notes(DueDate date, Assignment assignment) {
+        List<Note> notes = new ArrayList<>();
+        if (date.extended().orElse(false)) {
+            ZonedDateTime due = date.due().atZone(assignment.due().getZone());
+            notes.add(new Note(
+                    "extension",
+                    Texts.of("until {0}", DAY_AND_TIME.format(due)),
+                    Texts.of("This learner has an extension until {0}.", DueTime.format(due))));
+        }
+        Map<Timing, List<String>> exercises = new EnumMap<>(Timing.class);
+        date.handedIn()
+                .orElse(Map.of())
+                .forEach((id, timing) -> exercises
+                        .computeIfAbsent(timing, any -> new ArrayList<>())
+                        .add(id));
+        exercises.remove(Timing.PUNCTUAL);
+        exercises.forEach((timing, ids) -> {
+            String text = switch (timing) {
+                case PUNCTUAL, LATE -> Texts.of("late");
+                case LATE_VERSION -> Texts.of("late version");
+                case DELAYED -> Texts.of("sent in time");
+                case CLASS_WAS_OFF -> Texts.of("class was off");
+            };
+            notes.add(new Note("late", text, Texts.of("{0}: {1}", ids, timing.explanation())));
+        });
+        return notes;
     }
 
     private static long passed(LearnerStatus status) {

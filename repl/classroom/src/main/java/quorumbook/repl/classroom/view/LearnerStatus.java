@@ -25,7 +25,9 @@ record LearnerStatus(Learner learner, Instant lastContact, Curriculum curriculum
     }
 
     boolean hasRecentHand() {
-        return learner.hand().filter(hand -> !hand.isFromEarlierMeeting(now)).isPresent();
+        return learner.hand()
+                .filter(hand -> hand.stillRaised() && !hand.isFromEarlierMeeting(now))
+                .isPresent();
     }
 
     boolean hasOpen(Curriculum.Exercise exercise) {

@@ -55,11 +55,56 @@ function patchChildren(parent, wantedParent) {
   while (next) removeNext();
 }
 
+// While the pointer is on a list, its entries keep their places, so that a click reaches the learner who was meant. A pointer that was
+// left there must not hide news for long.
+const HOLD_MILLIS = 20000;
+let heldList = null;
+let holdTimer;
+let latestHtml = null;
+
+function hold(list) {
+  clearTimeout(holdTimer);
+  if (list) holdTimer = setTimeout(() => hold(null), HOLD_MILLIS);
+  if (list === heldList) return;
+  heldList = null;
+  dashboard.style.removeProperty('--rows-above');
+  if (latestHtml !== null && !list?.isConnected) show(latestHtml);
+  if (!list) return;
+  heldList = list;
+  const column = list.closest('#attention');
+  const above = column ? [...column.children].indexOf(list.closest('.panel')) : 0;
+  if (above > 0) dashboard.style.setProperty('--rows-above', getComputedStyle(column).gridTemplateRows.split(' ', above).join(' '));
+}
+document.addEventListener('pointermove', event => hold(event.target.closest?.('main :is(ol[id], tbody)') ?? null));
+document.documentElement.addEventListener('pointerleave', () => hold(null));
+
+// Changes the update, so that the held list keeps its entries and their order. New entries are added at its end.
+function keepPlaces(update) {
+  const updated = new Map([...(update.getElementById(heldList.id)?.children ?? [])].map(entry => [entry.id, entry]));
+  const panel = heldList.closest('.panel');
+  const copy = panel.cloneNode(true);
+  const list = copy.querySelector('#' + heldList.id);
+  for (const entry of [...list.children]) {
+    // A row of the grid keeps its height, but a longer question would push the entries below it down.
+    if (entry.matches('tr') && updated.has(entry.id)) entry.replaceWith(updated.get(entry.id));
+    else entry.inert = !updated.has(entry.id);
+    updated.delete(entry.id);
+  }
+  list.append(...updated.values());
+  const updatedPanel = update.getElementById(panel.id);
+  if (updatedPanel) {
+    copy.querySelector('h2').replaceWith(updatedPanel.querySelector('h2'));
+    updatedPanel.replaceWith(copy);
+  }
+}
+
 function show(html) {
+  latestHtml = html;
   const focused = document.activeElement;
   const panel = focused.closest('.panel');
   const template = document.createElement('template');
   template.innerHTML = html;
+  if (heldList?.isConnected) keepPlaces(template.content);
   patchChildren(dashboard, template.content);
   if (panel && document.activeElement !== focused) {
     (focused.isConnected ? focused : panel).focus({ preventScroll: true });
@@ -154,7 +199,7 @@ dialogContent.addEventListener('submit', async event => {
   sending = false;
   if (done && form.id === 'answer') {
     dialog.close();
-    statusLine.textContent = statusLine.dataset.textSent;
+    statusLine.textContent = await done.text();
   } else if (done) {
     await editLearner(form.id === 'merge' ? body : (document.getElementById('chosen')?.value ?? 0));
     dialogStatus.textContent = statusLine.dataset.textSaved;
@@ -169,11 +214,17 @@ document.addEventListener('click', event => {
   else if (target && !projector) editLearner(target.dataset.learner);
 });
 
-dashboard.addEventListener('click', event => {
-  const target = event.target.closest('[data-lower], [data-exercise]');
+dashboard.addEventListener('click', async event => {
+  // On a touch screen, no pointer holds the list, so the second of two taps may be on the next learner.
+  if (event.detail > 1) return;
+  const target = event.target.closest('[data-lower], [data-raise], [data-exercise]');
   if (target?.dataset.lower) {
-    request('DELETE', 'hands/' + target.dataset.lower);
+    const done = await request('DELETE', 'hands/' + target.dataset.lower);
+    if (done) statusLine.textContent = await done.text();
+  } else if (target?.dataset.raise) {
+    request('PUT', 'hands/' + target.dataset.raise);
   } else if (target) {
+    hold(null);
     exercise.value = exercise.value === target.dataset.exercise ? '' : target.dataset.exercise;
     connect();
   }

@@ -7,11 +7,11 @@ form?.addEventListener('submit', async event => {
   const status = /** @type {HTMLElement} */ (document.getElementById('status'));
   const button = /** @type {HTMLButtonElement} */ (form.querySelector('button'));
   const input = /** @type {HTMLInputElement} */ (form.querySelector('input'));
-  const { textSent = '', textOffline = '' } = form.dataset;
+  const { textOffline = '' } = form.dataset;
   button.disabled = true;
   try {
     const response = await fetch(form.action, { method: 'POST', body: input.value });
-    status.textContent = response.ok ? textSent : await response.text();
+    status.textContent = await response.text();
     if (response.ok) form.reset();
   } catch {
     status.textContent = textOffline;

@@ -7,6 +7,10 @@ import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +18,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.LocalClass;
+import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.tls.Pin;
 import quorumbook.repl.page.CapturingScreen;
@@ -47,7 +54,7 @@ class ClassroomLinkTest {
 
     private void startWorkbook() {
         screen = new CapturingScreen("somebody is at the prompt");
-        link = new ClassroomLink(Optional.of(file()), screen, id -> true);
+        link = new ClassroomLink(Optional.of(file()), screen, id -> true, teacher.clock);
         link.resume();
     }
 
@@ -127,6 +134,107 @@ class ClassroomLinkTest {
     }
 
     @Test
+    void workKeepsTheTimeAtWhichItWasFirstSentAlsoBehindALateVersion() throws Exception {
+        Instant due = Instant.parse("2097-03-04T12:00:00Z");
+        teacher.clock.advance(Duration.between(teacher.clock.instant(), due.minus(Duration.ofDays(1))));
+        teacher.restartWith(
+                folder.resolve("no roster"),
+                Files.writeString(
+                        folder.resolve("term.yaml"),
+                        "assignments: [{name: one, exercises: [tree, acl], due: 2097-03-04 12:00 UTC}]"));
+        join();
+        teacher.close();
+        teacher.clock.advance(Duration.ofHours(23));
+        link.handIn(Map.of(TREE, "first"), Set.of());
+        assertThat(screen.text().replaceAll("\\s+", " ")).contains("your teacher sees when you sent it");
+        teacher.clock.advance(Duration.ofDays(1));
+        link.handIn(Map.of(TREE, "first"), Set.of());
+        link.handIn(Map.of(TREE, "second", "zookeeper/acl", "late"), Set.of());
+        link.close();
+        teacher.clock.advance(Duration.ofDays(5));
+
+        teacher.reopen();
+        startWorkbook();
+
+        eventuallyContains(screen::text, "zookeeper/tree: It was sent in time, while the class was not running.");
+        assertThat(screen.text()).contains("zookeeper/acl: It is late.");
+        assertThat(folder.resolve("class/earlier/Ana/zookeeper/tree.1.jsh")).hasContent("first");
+        assertThat(folder.resolve("class/private/arrivals/Ana.json"))
+                .content()
+                .containsOnlyOnce("2097-03-04T11:00:00Z");
+        teacher.close();
+        teacher.reopen();
+        assertThat(teacher.html()).contains(">class was off<", ">late<");
+    }
+
+    @Test
+    void aQuestionThatIsQueuedAtExitIsSentAtTheNextStartAndOnlyThen() throws Exception {
+        join();
+        teacher.close();
+        link.raiseHand(new HelpRequest("What is a znode?", List.of("zk ls /")));
+        link.close();
+        assertThat(screen.text()).contains("Your question has not reached the class yet.");
+        teacher.reopen();
+
+        startWorkbook();
+
+        eventuallyContains(screen::text, "Your hand is raised.");
+        assertThat(file()).content().doesNotContain("znode");
+        teacher.press("DELETE", "hands/" + LocalClass.attribute("data-lower", teacher.html()), "");
+        eventuallyContains(screen::text, "Your teacher has lowered your hand.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theNameThatTheTeacherHasGivenResumesTheMembership(boolean hasLeft) throws Exception {
+        join();
+        teacher.press("POST", "joining/close", "");
+        expect(link.join(teacher.invitation(), "Ana Ruiz"), "takes no new learners");
+        if (hasLeft) {
+            link.leave();
+        }
+        teacher.press("POST", "learners/1/rename", "Ana Ruiz");
+
+        expect(link.join(teacher.invitation(), "ana ruiz"), "You have joined the class as Ana Ruiz.");
+
+        assertThat(link.status()).contains("as Ana Ruiz.");
+        assertThat(teacher.html()).contains("of 1 connected");
+    }
+
+    @Test
+    void anotherLearnerAtTheSameComputerGetsTheirOwnRow() throws Exception {
+        join();
+        link.leave();
+
+        expect(link.join(teacher.invitation(), "Ben"), "You have joined the class as Ben.");
+
+        assertThat(teacher.html()).contains("row-2", "flag left", "of 1 connected");
+    }
+
+    @Test
+    void aJoinThatFailsLeavesTheLearnerInTheirClass() throws Exception {
+        join();
+        Invitation right = teacher.invitation();
+        teacher.press("POST", "joining/close", "");
+
+        List<Outcome> failures = new ArrayList<>(List.of(
+                link.join(right, "Anna"),
+                link.join(new Invitation(right.host(), right.port(), right.pin(), "000000"), "Ana"),
+                link.join(
+                        new Invitation(right.host(), right.port(), new Pin("0".repeat(20)), right.joinCode()), "Ana")));
+        teacher.close();
+        failures.add(link.join(right, "Anna"));
+        teacher.reopen();
+
+        assertThat(failures)
+                .allSatisfy(each -> assertThat(each.page().plainText()).contains("Nothing has changed."));
+        link.close();
+        startWorkbook();
+        expect(link.handIn(Map.of(TREE, "work"), Set.of()), "Handed in");
+        assertThat(teacher.submissions().resolve("Ana/zookeeper/tree.jsh")).hasContent("work");
+    }
+
+    @Test
     void aRefusedSubmissionDoesNotHoldUpTheOthers() throws Exception {
         join();
 
@@ -139,7 +247,7 @@ class ClassroomLinkTest {
     @Test
     void aLearnerWithAnotherCourseAndATakenNameIsToldOfBoth() throws Exception {
         teacher.join("Ana");
-        link = new ClassroomLink(Optional.empty(), screen, id -> !id.equals(TREE));
+        link = new ClassroomLink(Optional.empty(), screen, id -> !id.equals(TREE), teacher.clock);
 
         Outcome outcome = link.join(teacher.invitation(), "Ana");
 
@@ -165,12 +273,14 @@ class ClassroomLinkTest {
         MembershipFile second = new MembershipFile(Optional.of(file()), screen);
         Membership atStart = first.all().get(0);
 
+        Outbox.HandIn acks = new Outbox.HandIn("kafka/acks", "work", false, Optional.of(teacher.clock.instant()));
         first.update(
                 atStart,
-                each -> each.withoutQueued(TREE, "zk ls /\n").withQueued(Map.of("kafka/acks", "work"), Set.of()));
+                each -> each.withOutbox(outbox ->
+                        outbox.without(atStart.outbox().handIns().get(0)).with(acks)));
         Membership updated = second.update(atStart, each -> each.withLastMessage(4));
 
-        assertThat(updated.outbox()).isEqualTo(Map.of("kafka/acks", "work"));
+        assertThat(updated.outbox().handIns()).containsExactly(acks);
         assertThat(first.all()).containsExactly(updated);
     }
 
@@ -184,13 +294,13 @@ class ClassroomLinkTest {
         assertThat(Invitation.parse(membership.invitation()))
                 .isEqualTo(new Invitation("192.0.2.7", 7420, new Pin("00421f3e5d7c9bbad9f8"), "a1b0cz"));
         assertThat(membership)
-                .extracting("name", "token", "state", "lastMessage", "outbox")
+                .extracting("name", "token", "state", "lastMessage", "unsent")
                 .containsExactly(
                         "Ana Example",
                         "made-up-token-of-the-fixture",
                         Membership.State.LEFT,
                         3,
-                        Map.of(TREE, "zk ls /\n"));
+                        Optional.of(Outbox.EMPTY.with(new Outbox.HandIn(TREE, "zk ls /\n", false, Optional.empty()))));
     }
 
     @Test

@@ -69,8 +69,8 @@ class RoomTest {
         Member first = join("Ana Silva");
         Member second = join("ana  silva");
 
-        room.handIn(first, TREE, "first".getBytes(UTF_8));
-        room.handIn(second, TREE, "second".getBytes(UTF_8));
+        room.handIn(first, TREE, "first".getBytes(UTF_8), Duration.ZERO);
+        room.handIn(second, TREE, "second".getBytes(UTF_8), Duration.ZERO);
 
         assertThat(second.identity().name()).isEqualTo("ana silva (2)");
         assertThat(root.resolve("submissions/Ana-Silva/zookeeper/tree.jsh")).hasContent("first");
@@ -112,7 +112,7 @@ class RoomTest {
         Member ana = join("Ana");
 
         for (String text : List.of("one", "two", "two", "three")) {
-            room.handIn(ana, TREE, text.getBytes(UTF_8));
+            room.handIn(ana, TREE, text.getBytes(UTF_8), Duration.ZERO);
         }
 
         assertThat(root.resolve("submissions/Ana/zookeeper/tree.jsh")).hasContent("three");
@@ -124,12 +124,13 @@ class RoomTest {
     @Test
     void aVersionBeyondTheQuotaIsRefusedAndTheLastOneStays() throws IOException {
         Member ana = join("Ana");
-        room.handIn(ana, TREE, "kept".getBytes(UTF_8));
+        room.handIn(ana, TREE, "kept".getBytes(UTF_8), Duration.ZERO);
         Files.write(
                 Files.createDirectories(root.resolve("earlier/Ana")).resolve("old"),
                 new byte[Limits.STORED_BYTES_PER_LEARNER]);
 
-        assertThatThrownBy(() -> room.handIn(ana, TREE, "new".getBytes(UTF_8))).hasMessageContaining("exceed 8 MiB");
+        assertThatThrownBy(() -> room.handIn(ana, TREE, "new".getBytes(UTF_8), Duration.ZERO))
+                .hasMessageContaining("exceed 8 MiB");
         assertThat(root.resolve("submissions/Ana/zookeeper/tree.jsh")).hasContent("kept");
     }
 
@@ -170,7 +171,8 @@ class RoomTest {
         room.report(ana, at(working("made-up/too", Map.of())));
 
         assertThat(folder.learners().resolve("1.json")).content().contains(TREE).doesNotContain("made-up");
-        assertThatThrownBy(() -> room.handIn(ana, "../../x", new byte[1])).hasMessageContaining("no such exercise");
+        assertThatThrownBy(() -> room.handIn(ana, "../../x", new byte[1], Duration.ZERO))
+                .hasMessageContaining("no such exercise");
     }
 
     @Test
@@ -186,7 +188,7 @@ class RoomTest {
 
     @Test
     void aDamagedFileIsReportedAndItsLearnersWorkIsNotGivenToANamesake() throws IOException {
-        room.handIn(join("Ana"), TREE, "work".getBytes(UTF_8));
+        room.handIn(join("Ana"), TREE, "work".getBytes(UTF_8), Duration.ZERO);
         Files.writeString(folder.learners().resolve("1.json"), "{\"version\": 1, \"ident");
 
         reload();
@@ -208,7 +210,7 @@ class RoomTest {
         announcements.send("new");
 
         assertThat(new Announcements(folder, clock).after(0).messages())
-                .containsExactly(new Inbox.Message(2, clock.instant(), "new"));
+                .containsExactly(new Inbox.Message(2, clock.instant(), "new", Optional.empty()));
     }
 
     @Test

@@ -75,8 +75,15 @@ class DashboardTest {
     }
 
     private Dashboard board(ViewOptions options) {
-        Inbox sent = new Inbox(List.of(new Inbox.Message(1, clock.instant(), "Zora, come here")));
-        return Dashboard.of(COURSE, room.snapshot(), sent, options, clock.instant(), Term.NONE, Enrolment.NONE);
+        Inbox sent = new Inbox(List.of(new Inbox.Message(1, clock.instant(), "Zora, come here", Optional.empty())));
+        return Dashboard.of(
+                COURSE,
+                room.snapshot(),
+                sent,
+                options,
+                clock.instant(),
+                new Schedule(Term.NONE, assignment -> Map.of()),
+                Enrolment.NONE);
     }
 
     @Test
@@ -131,7 +138,7 @@ class DashboardTest {
         }
 
         assertThat(board().attention().stuck()).extracting("name").containsExactly("Ana");
-        assertThat(board().shares()).contains(new Dashboard.Share(CellState.UNKNOWN, "unknown", 1));
+        assertThat(board().shares()).contains(new Share(CellState.UNKNOWN, "unknown", 1));
     }
 
     @Test
@@ -172,7 +179,7 @@ class DashboardTest {
         report("Ben", checked(TREE, 1, failure(0, CHECK)));
         report("Ben", opened(ELECTION));
 
-        assertThat(board().shares()).contains(new Dashboard.Share(CellState.FAILED, "failing", 1));
+        assertThat(board().shares()).contains(new Share(CellState.FAILED, "failing", 1));
         assertThat(board().failures()).extracting("check").containsExactly(CHECK);
     }
 

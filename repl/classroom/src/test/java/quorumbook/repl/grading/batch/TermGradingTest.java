@@ -9,6 +9,7 @@ import static quorumbook.repl.testing.Checkout.BOOK;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.facts.Questions;
+import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -213,17 +215,143 @@ class TermGradingTest {
     }
 
     @Test
-    void aLearnerWhoHasHandedInNothingReadsTheirMarkUnlessAnotherRowHasTheirName() throws Exception {
+    void aMarkForAnAbsentStudentGoesOnlyToARowThatTheTeacherHasConfirmed() throws Exception {
         handIn("Ana Ruiz", 5);
+        override("ben,tree,7,Shown in the lab");
+        grade();
         ClassroomClient ben = classroom.join("Ben Okafor");
         ClassroomClient secondAna = classroom.join("Ana Ruiz");
-        override("ben,tree,7,Shown in the lab");
+
+        grade();
+        assertThat(points(ben)).containsExactly("open");
+        assertThat(points(secondAna)).isEmpty();
+        assertThat(said).contains("Ana Ruiz (2) gets no feedback", "Ben-Okafor does not see your mark");
+
+        ben.handIn(TREE, "// 0");
+        grade();
+        assertThat(ben.feedback().toString()).doesNotContain("Shown in the lab", "Optional[7]");
+
+        Files.writeString(rosterFile, "Name,Username,Quorumbook\nAna Ruiz,ana,\nBen Okafor,ben,Ben-Okafor\n");
+        grade();
+        assertThat(ben.feedback().toString()).contains("Shown in the lab");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Ben Okafor", "true, 21002", "false, Ben Okafor"})
+    void aSecondComputerTakesAwayNeitherAnExtensionNorFeedback(boolean hasRoster, String typed) throws Exception {
+        if (!hasRoster) {
+            Files.delete(rosterFile);
+            classroom.restartWith(rosterFile, termFile);
+        }
+        classroom.clock.advance(Duration.ofDays(1));
+        ClassroomClient first = handIn("Ben Okafor", 4);
+        grade();
+        ClassroomClient second = handIn(typed, 5);
 
         grade();
 
-        assertThat(points(ben)).containsExactly("7");
-        assertThat(points(secondAna)).isEmpty();
-        assertThat(said).contains("Ana Ruiz (2) gets no feedback");
+        assertThat(due(first)).isEqualTo(DUE.plus(Duration.ofDays(2)));
+        assertThat(points(first)).containsExactly("8");
+        assertThat(points(second)).isSubsetOf("open");
+        post("learners/1/merge", "2");
+        assertThat(points(second)).containsExactly("8");
+        grade();
+        assertThat(points(first)).containsExactly("10");
+    }
+
+    @Test
+    void aFirstReleaseChargesNoPenaltyThatOnlyASecondRowCauses() throws Exception {
+        classroom.clock.advance(Duration.ofDays(1));
+        ClassroomClient first = handIn("Ben Okafor", 5);
+        handIn("Ben Okafor", 1);
+
+        grade();
+
+        assertThat(points(first)).containsExactly("open");
+        assertThat(notes(first)).doesNotContain("Late");
+    }
+
+    @Test
+    void aMergeShowsTheBetterOfTwoReleasedGradesAtOnce() throws Exception {
+        handIn("Ana Ruiz", 2);
+        ClassroomClient second = handIn("Anita", 4);
+        Files.delete(rosterFile);
+        grade();
+
+        post("learners/2/merge", "1");
+
+        assertThat(points(second)).containsExactly("8");
+    }
+
+    @Test
+    void anExtensionStaysWithARenamedRowAndIsNotShownToANamesake() throws Exception {
+        ClassroomClient ben = classroom.join("Ben Okafor");
+        ClassroomClient namesake = classroom.join("Ben Okafor");
+        assertThat(due(namesake)).isEqualTo(DUE);
+        post("learners/2/remove", "");
+
+        post("learners/1/rename", "Benjamin Adeyemi");
+
+        assertThat(due(ben)).isEqualTo(DUE.plus(Duration.ofDays(2)));
+    }
+
+    private static Instant due(ClassroomClient learner) throws Exception {
+        return learner.reconnect().dueDates().orElseThrow().get(0).due();
+    }
+
+    @Test
+    void aRenamedAssignmentReplacesItsEarlierRelease() throws Exception {
+        ClassroomClient ana = handIn("Ana Ruiz", 2);
+        grade();
+        Path earlier = temp.resolve("class/private/feedback/week-1.json");
+        byte[] released = Files.readAllBytes(earlier);
+        Files.writeString(termFile, Files.readString(termFile).replace("week-1", "lab-1"));
+        ana.handIn(TREE, "// 5");
+
+        grade();
+        assertThat(earlier).doesNotExist();
+
+        // Earlier versions of Quorumbook left that file.
+        Files.setLastModifiedTime(Files.write(earlier, released), FileTime.from(Instant.EPOCH));
+        assertThat(points(ana)).containsExactly("10");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2097-03-06 23:59, open", "2001-03-06 23:59, 0"})
+    void missingWorkGetsNoZeroBeforeTheLearnersOwnDueTime(String extension, String points) throws Exception {
+        Files.writeString(
+                termFile,
+                Files.readString(termFile).replace("2097-03-04", "2001-03-04").replace("2097-03-06 23:59", extension));
+        handIn("Ana Ruiz", 5);
+        ClassroomClient ben = classroom.join("Ben Okafor");
+
+        grade();
+
+        assertThat(points(ben)).containsExactly(points);
+        assertThat(notes(ben)).contains(points.equals("0") ? "Nothing was handed in." : "not due before 2097-03-06");
+    }
+
+    @Test
+    void feedbackNamesNobodyElse() throws Exception {
+        Files.writeString(rosterFile, "Name,Student ID\nAardvark,90001\nBandicoot,90002\nCapybara,90003\n");
+        Map<String, ClassroomClient> learners = Map.of(
+                "Aardvark", handIn("Aardvark", 3),
+                "Bandicoot", handIn("Bandicoot", 3),
+                "Capybara", classroom.join("Capybara"),
+                "Dormouse", handIn("Dormouse", 3));
+        grade();
+        override("90001,tree,7,Well argued");
+        grade();
+
+        for (Map.Entry<String, ClassroomClient> each : learners.entrySet()) {
+            Feedback feedback = each.getValue().feedback();
+            assertThat(feedback.assignments()).hasSize(1);
+            assertThat(feedback + " " + each.getValue().reconnect().dueDates())
+                    .doesNotContainIgnoringCase(learners.keySet().stream()
+                            .filter(name -> !name.equals(each.getKey()))
+                            .toArray(String[]::new))
+                    .doesNotContain("9000");
+        }
     }
 
     @Test
@@ -283,7 +411,8 @@ class TermGradingTest {
         ClassroomClient first = handIn("Ana Ruiz", 5);
         ClassroomClient second = handIn(typed, 1);
         assertThat(grade()).containsExactlyInAnyOrder("open", "0", "10", "2");
-        assertThat(points(second)).containsExactly("2");
+        assertThat(points(second)).containsExactly("open");
+        assertThat(said).contains("gets no new points");
         assertThat(classroom.html()).contains("One of several rows for Ana Ruiz");
 
         post("learners/2/merge", "1");

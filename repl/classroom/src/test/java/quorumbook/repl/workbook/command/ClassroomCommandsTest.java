@@ -29,6 +29,11 @@ class ClassroomCommandsTest extends AtThePrompt {
             dialogue.submit("/ask --share");
             eventuallyContains(teacher::html, "hunter2");
 
+            workbook.session().recordInput("zk ls /later");
+            dialogue.submit("/ask and this? --share");
+            eventuallyContains(teacher::html, "zk ls /later");
+            assertThat(teacher.html()).contains("and this? ·");
+
             dialogue.submit("/ask --cancel");
             eventuallyContains(screen::text, "Your hand is lowered.");
             assertThat(folder.resolve("class/private/learners/1.json"))
@@ -197,6 +202,29 @@ class ClassroomCommandsTest extends AtThePrompt {
                         return screen.text();
                     },
                     "zookeeper/lock: solved, but this solution is not handed in");
+        }
+    }
+
+    @Test
+    void afterAMergeTheSecondWorkbookShowsTheExtensionAndTheWorkOfTheFirst() throws Exception {
+        Path term = Files.writeString(folder.resolve("term.yaml"), """
+                assignments:
+                  - {name: one, exercises: [tree], due: 2097-03-04 23:59 UTC, extensions: {Ana: 2097-03-09 12:00}}
+                """);
+        try (LocalClass teacher = new LocalClass(folder.resolve("class"))) {
+            teacher.restartWith(folder.resolve("no roster"), term);
+            teacher.join("Ana").handIn("zookeeper/tree", "work");
+            dialogue.submit("/join " + teacher.invitation() + " Ana");
+            eventuallyContains(screen::text, "You have joined");
+            teacher.press("POST", "learners/2/merge", "1");
+
+            eventuallyContains(
+                    () -> {
+                        dialogue.submit("/lessons");
+                        return screen.text().replaceAll("\\s+", " ");
+                    },
+                    "(your extension): zookeeper/tree: handed in from your other workbook");
+            assertThat(teacher.html()).contains(">until 03-09 12:00<");
         }
     }
 

@@ -78,15 +78,14 @@ public final class ClassroomClient {
     }
 
     public void handIn(String exercise, String submission) throws IOException, InterruptedException {
-        put(Endpoints.SUBMISSIONS + exercise, submission);
+        handIn(exercise, submission, Duration.ZERO, false);
     }
 
-    /** See {@link Endpoints#ONLY_IF_NEW}. */
-    void handInIfNew(String exercise, String submission) throws IOException, InterruptedException {
-        put(Endpoints.SUBMISSIONS + exercise + "?" + Endpoints.ONLY_IF_NEW + "=true", submission);
-    }
-
-    private void put(String path, String submission) throws IOException, InterruptedException {
+    /** See {@link Endpoints#WAITED} and {@link Endpoints#ONLY_IF_NEW}. */
+    public void handIn(String exercise, String submission, Duration waited, boolean onlyIfNew)
+            throws IOException, InterruptedException {
+        String path = Endpoints.SUBMISSIONS + exercise + "?" + Endpoints.WAITED + "=" + Math.max(0, waited.toSeconds())
+                + (onlyIfNew ? "&" + Endpoints.ONLY_IF_NEW + "=true" : "");
         byte[] body = submission.getBytes(UTF_8);
         // Check the size here. On a slow network, every upload would time out before the server could refuse it.
         if (body.length > Limits.SUBMISSION_BYTES) {

@@ -1,12 +1,13 @@
 package quorumbook.repl.classroom.learner;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,9 +19,10 @@ import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.file.Sha256;
-import quorumbook.repl.net.http.Secrets;
+import quorumbook.repl.net.tls.PinnedTrust;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -39,6 +41,7 @@ public final class ClassroomLink implements AutoCloseable {
     private final MembershipFile file;
     private final Screen screen;
     private final Predicate<String> hasExercise;
+    private final InstantSource clock;
     private Optional<Connection> latestConnection = Optional.empty();
     private boolean resumed;
 
@@ -46,7 +49,8 @@ public final class ClassroomLink implements AutoCloseable {
      * @param file where memberships are stored; empty if they are not stored
      * @param hasExercise whether this workbook's course has the exercise with a given id
      */
-    public ClassroomLink(Optional<Path> file, Screen screen, Predicate<String> hasExercise) {
+    public ClassroomLink(Optional<Path> file, Screen screen, Predicate<String> hasExercise, InstantSource clock) {
+        this.clock = clock;
         this.file = new MembershipFile(file, screen);
         this.screen = screen;
         this.hasExercise = hasExercise;
@@ -81,41 +85,52 @@ public final class ClassroomLink implements AutoCloseable {
                 .map(connection -> Texts.of(
                         "You are in the class at {0} as {1}. {2}",
                         connection.address(),
-                        connection.membership().name(),
+                        connection.name(),
                         connection
                                 .problem()
                                 .orElse(connection.isConnected() ? "It is connected." : "It is connecting.")))
                 .orElse("You are not in a class.");
     }
 
-    /** Joins a class, after leaving any other. Joining the same class again with the same name resumes the earlier membership. */
+    /**
+     * Joins a class, and then leaves any other. The name with which the learner joined before, or the name that the class now shows,
+     * resumes that membership.
+     */
     public Outcome join(Invitation invitation, String name) throws InterruptedException {
+        JoinAttempt attempt = new JoinAttempt(file, invitation, name);
+        if (!isInClass() && attempt.possiblyRenamed().isEmpty()) {
+            // There is nothing to lose, so joining can continue in the background, and work can be queued meanwhile.
+            return join(invitation, attempt.byName());
+        }
+        try {
+            return join(invitation, attempt.askClass());
+        } catch (RefusedException e) {
+            return notJoined(e.reason());
+        } catch (IOException e) {
+            return notJoined(
+                    PinnedTrust.isMismatch(e)
+                            ? Connection.wrongCertificate(invitation.address())
+                            : Texts.of("The class at {0} does not answer.", invitation.address()));
+        }
+    }
+
+    private Outcome notJoined(String reason) {
+        return Outcome.refused(reason).withWarning(Texts.of("Nothing has changed. {0}", status()));
+    }
+
+    private Outcome join(Invitation invitation, Membership membership) throws InterruptedException {
         CompletableFuture<Outcome> joined;
         Connection connection;
         synchronized (this) {
-            activeConnection().ifPresent(current -> replace(current, invitation, name));
-            Membership membership = file.all().stream()
-                    .filter(each -> each.matches(invitation, name))
-                    .findFirst()
-                    .orElseGet(() -> new Membership(
-                            invitation.toString(),
-                            name,
-                            Secrets.create(),
-                            State.JOINING,
-                            0,
-                            Map.of(),
-                            Optional.of(Set.of()),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty()));
+            activeConnection().ifPresent(current -> replace(current, membership));
             joined = connect(file.update(membership, each -> each.joiningAt(invitation)));
             connection = latestConnection.orElseThrow();
         }
         return await(connection, joined, "Joining continues in the background, until you /leave.");
     }
 
-    private void replace(Connection current, Invitation invitation, String name) {
-        if (current.membership().matches(invitation, name)) {
+    private void replace(Connection current, Membership next) {
+        if (current.membership().token().equals(next.token())) {
             current.stop();
         } else {
             CompletableFuture<Outcome> unused = current.leave();
@@ -124,11 +139,13 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private CompletableFuture<Outcome> connect(Membership membership) {
-        Connection connection = new Connection(membership, file, progress, screen, hasExercise, latestConnection);
+        Connection connection =
+                new Connection(membership, file, progress, screen, hasExercise, clock, latestConnection);
         latestConnection = Optional.of(connection);
-        if (!membership.outbox().isEmpty()) {
+        if (!membership.outbox().handIns().isEmpty()) {
             showWhenDone(connection.handIn(Map.of(), Set.of()));
         }
+        membership.outbox().questions().forEach(question -> showWhenDone(connection.raiseHand(question)));
         return connection.start();
     }
 
@@ -150,12 +167,16 @@ public final class ClassroomLink implements AutoCloseable {
         Outcome left = Outcome.done(Texts.of(
                 "You have left the class at {0}. Nothing more is shared with it; your teacher keeps what was sent.",
                 connection.address()));
-        Map<String, String> outbox = connection.membership().outbox();
-        return outbox.isEmpty()
+        Outbox outbox = connection.membership().outbox();
+        if (!outbox.questions().isEmpty()) {
+            left = left.withWarning(
+                    "Your question has not reached the class. It is sent if you join that class again.");
+        }
+        return outbox.handIns().isEmpty()
                 ? left
                 : left.withWarning(Texts.of(
                         "Not handed in: {0}. Join that class again to send it, or write it to a folder with /submit.",
-                        String.join(", ", new TreeSet<>(outbox.keySet()))));
+                        String.join(", ", outbox.exercises())));
     }
 
     public Outcome raiseHand(HelpRequest request) throws InterruptedException {
@@ -163,7 +184,7 @@ public final class ClassroomLink implements AutoCloseable {
         Connection connection = requireConnection();
         return await(
                 connection,
-                connection.raiseHand(sender),
+                connection.raiseHand(request),
                 Texts.of("{0}{1}", "Your hand is raised as soon as it answers.", sender.description()));
     }
 
@@ -212,7 +233,16 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     public boolean isQueued(String exercise) {
-        return requireConnection().membership().outbox().containsKey(exercise);
+        return requireConnection().membership().outbox().exercises().contains(exercise);
+    }
+
+    /** Whether this work is the latest version that waits to be sent. */
+    public boolean isQueued(String exercise, String text) {
+        return requireConnection()
+                .membership()
+                .outbox()
+                .sameAsLatest(exercise, text)
+                .isPresent();
     }
 
     /** The exercises for which the server has stored a hand-in. Empty outside a class. */
@@ -250,7 +280,7 @@ public final class ClassroomLink implements AutoCloseable {
         return await(
                 connection,
                 connection.handIn(submissions, onlyIfNew),
-                "Your work is not handed in yet. It is sent as soon as the class answers, and you will see \"Handed in\".");
+                "Your work is not handed in yet. It is sent as soon as the class answers while Quorumbook is open, and you will see \"Handed in\". If only its arrival is late, your teacher sees when you sent it, and decides whether it counts as punctual.");
     }
 
     private synchronized Optional<Connection> activeConnection() {
@@ -308,7 +338,12 @@ public final class ClassroomLink implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
             connection.stop();
-            if (screen.isAttended() && !connection.membership().outbox().isEmpty()) {
+            Outbox outbox = connection.membership().outbox();
+            if (screen.isAttended() && !outbox.questions().isEmpty()) {
+                screen.show(Page.of(Span.warning(
+                        "Your question has not reached the class yet. Quorumbook tries again when you start it.")));
+            }
+            if (screen.isAttended() && !outbox.handIns().isEmpty()) {
                 screen.show(Page.of(Span.warning(
                         "Some of your work is not handed in yet. Quorumbook tries again when you start it.")));
             }

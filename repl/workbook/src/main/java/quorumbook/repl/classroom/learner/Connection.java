@@ -1,7 +1,8 @@
 package quorumbook.repl.classroom.learner;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +19,12 @@ import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.learner.Membership.State;
+import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Invitation;
+import quorumbook.repl.classroom.protocol.Limits;
 import quorumbook.repl.classroom.protocol.RefusedException;
+import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.net.tls.PinnedTrust;
 import quorumbook.repl.page.Page;
@@ -39,6 +43,7 @@ final class Connection {
     private final ProgressTracker progress;
     private final Screen screen;
     private final Predicate<String> hasExercise;
+    private final InstantSource clock;
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
     private final Semaphore wakeUp = new Semaphore(0);
     private final CompletableFuture<Outcome> joinOutcome = new CompletableFuture<>();
@@ -46,6 +51,7 @@ final class Connection {
     private final Thread thread;
 
     private volatile Membership membership;
+    private volatile String nameInClass;
     private volatile boolean stopped;
     private volatile boolean connected;
     private volatile boolean idle;
@@ -74,8 +80,11 @@ final class Connection {
             ProgressTracker progress,
             Screen screen,
             Predicate<String> hasExercise,
+            InstantSource clock,
             Optional<Connection> previous) {
         this.membership = membership;
+        this.nameInClass = membership.name();
+        this.clock = clock;
         this.invitation = Invitation.parse(membership.invitation());
         this.file = file;
         this.progress = progress;
@@ -99,6 +108,11 @@ final class Connection {
 
     Membership membership() {
         return membership;
+    }
+
+    /** The name that the class shows, which the teacher may have changed. */
+    String name() {
+        return nameInClass;
     }
 
     String address() {
@@ -128,11 +142,18 @@ final class Connection {
         return !jobs.isEmpty() || progress.hasUnsent() || !idle;
     }
 
-    CompletableFuture<Outcome> raiseHand(HelpRequestSender sender) {
-        return queue(client -> sender.send(client, showsPrograms));
+    /** Saves the question, so that the workbook's next start sends it if this run cannot. */
+    CompletableFuture<Outcome> raiseHand(HelpRequest question) {
+        updateOutbox(outbox -> outbox.without(question).with(question));
+        return queue(client -> {
+            Outcome outcome = outcomeOf(any -> new HelpRequestSender(question).send(client, showsPrograms), client);
+            updateOutbox(outbox -> outbox.without(question));
+            return outcome;
+        });
     }
 
     CompletableFuture<Outcome> lowerHand() {
+        updateOutbox(Outbox::withoutQuestions);
         return queue(client -> {
             client.lowerHand();
             return Outcome.done("Your hand is lowered.");
@@ -151,6 +172,7 @@ final class Connection {
     }
 
     private void applyWelcome(Welcome welcome) {
+        nameInClass = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
         if (!welcome.dueDates().equals(membership.dueDates())) {
             update(current -> current.withDueDates(welcome.dueDates()));
         }
@@ -161,43 +183,41 @@ final class Connection {
 
     /** Queues the submissions for sending. They are saved first, so that the workbook's next start sends them if this run cannot. */
     CompletableFuture<Outcome> handIn(Map<String, String> submissions, Set<String> onlyIfNew) {
-        update(current -> current.withQueued(submissions, onlyIfNew));
-        // Declared outside the request, so both lists keep their entries if it fails halfway and is retried.
-        List<String> storedExercises = new ArrayList<>();
-        List<Outcome> refusals = new ArrayList<>();
+        new TreeMap<>(submissions).forEach((exercise, text) -> {
+            Outbox.HandIn next =
+                    new Outbox.HandIn(exercise, text, onlyIfNew.contains(exercise), Optional.of(clock.instant()));
+            updateOutbox(outbox -> outbox.with(next));
+        });
+        // Declared outside the request, so that it keeps its entries if the request fails halfway and is retried.
+        HandInReport report = new HandInReport(membership.stored().orElse(Map.of()));
         return queue(client -> {
-            sendOutbox(client, storedExercises, refusals);
-            Outcome summary = storedExercises.isEmpty()
-                    ? new Outcome(true, Page.empty())
-                    : Outcome.done(Texts.of(
-                            storedExercises.size() == 1
-                                    ? "Handed in: {0}. Your teacher's computer has stored it."
-                                    : "Handed in: {0}. Your teacher's computer has stored them.",
-                            String.join(", ", storedExercises)));
-            return refusals.stream().reduce(summary, Outcome::and);
+            sendHandIns(client, report);
+            applyWelcome(client.reconnect());
+            return report.outcome(membership.dueDates().orElse(List.of()));
         });
     }
 
-    private void sendOutbox(ClassroomClient client, List<String> storedExercises, List<Outcome> refusals)
-            throws IOException, InterruptedException {
+    private void sendHandIns(ClassroomClient client, HandInReport report) throws IOException, InterruptedException {
         // Reload the outbox. Another workbook may have sent or replaced a submission, and an older version must not
         // overwrite that.
         update(UnaryOperator.identity());
-        Membership queued = membership;
-        for (Map.Entry<String, String> each : new TreeMap<>(queued.outbox()).entrySet()) {
+        for (Outbox.HandIn each : membership.outbox().handIns()) {
+            Duration waited = each.firstSent()
+                    .map(sent -> Duration.between(sent, clock.instant()))
+                    .orElse(Duration.ZERO);
             try {
-                if (queued.mayReplace(each.getKey())) {
-                    client.handIn(each.getKey(), each.getValue());
-                } else {
-                    client.handInIfNew(each.getKey(), each.getValue());
-                }
-                storedExercises.add(each.getKey());
-                update(current -> current.withStored(each.getKey(), each.getValue()));
+                client.handIn(each.exercise(), each.text(), waited, each.onlyIfNew());
+                report.stored(each);
+                update(current -> current.withStored(each.exercise(), each.text()));
             } catch (RefusedException e) {
-                refusals.add(Outcome.refused(Texts.of("{0} is not handed in. {1}", each.getKey(), reasonIfFinal(e))));
+                report.refused(each, reasonIfFinal(e));
             }
-            update(current -> current.withoutQueued(each.getKey(), each.getValue()));
+            updateOutbox(outbox -> outbox.without(each));
         }
+    }
+
+    private void updateOutbox(UnaryOperator<Outbox> change) {
+        update(current -> current.withOutbox(change));
     }
 
     private CompletableFuture<Outcome> queue(Request request) {
@@ -273,16 +293,19 @@ final class Connection {
                     recordOutage(Texts.of(
                             "The server at {0} is not the class that you joined, and is sent nothing.", address()));
                 } else {
-                    giveUp(Texts.of(
-                            "The server at {0} does not have the certificate of this invitation, so nothing was sent to"
-                                    + " it. Ask your teacher for the current invitation.",
-                            address()));
+                    giveUp(wrongCertificate(address()));
                     return;
                 }
             }
             wakeUp.drainPermits();
             boolean unused = wakeUp.tryAcquire(backoff.nextMillis(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    static String wrongCertificate(String address) {
+        return Texts.of(
+                "The server at {0} does not have the certificate of this invitation, so nothing was sent to it. Ask your teacher for the current invitation.",
+                address);
     }
 
     private Welcome connect(ClassroomClient client) throws IOException, InterruptedException {
@@ -339,14 +362,17 @@ final class Connection {
     }
 
     private void send(Job job, ClassroomClient client) throws IOException, InterruptedException {
-        Outcome outcome;
-        try {
-            outcome = job.request().send(client);
-        } catch (RefusedException e) {
-            outcome = Outcome.refused(reasonIfFinal(e));
-        }
+        Outcome outcome = outcomeOf(job.request(), client);
         jobs.remove();
         job.outcome().complete(outcome);
+    }
+
+    private static Outcome outcomeOf(Request request, ClassroomClient client) throws IOException, InterruptedException {
+        try {
+            return request.send(client);
+        } catch (RefusedException e) {
+            return Outcome.refused(reasonIfFinal(e));
+        }
     }
 
     /** Returns the reason if the refusal is final and concerns only this request. Rethrows any other refusal. */
@@ -359,7 +385,12 @@ final class Connection {
 
     private void show(Inbox inbox) {
         for (Inbox.Message message : inbox.messages()) {
-            screen.showEvent(Page.of(Span.strong("Your teacher: "), Span.plain(message.text())));
+            screen.showEvent(message.handRaised()
+                    .map(raised -> Page.of(Span.plain(
+                            raised
+                                    ? "Your teacher has raised your hand again."
+                                    : "Your teacher has lowered your hand. If you still need help, type /ask again.")))
+                    .orElseGet(() -> Page.of(Span.strong("Your teacher: "), Span.plain(message.text()))));
             update(current -> current.withLastMessage(message.id()));
         }
     }

@@ -33,14 +33,14 @@ final class FeedbackPage {
         }
         Page.Builder page = Page.builder();
         for (Feedback.GradedAssignment assignment : feedback.assignments()) {
-            page.gap().line(Span.title(heading(assignment.name(), assignment.grade())));
+            page.gap().line(Span.title(heading(assignment.name(), assignment.grade(), assignment.exercises())));
             assignment.exercises().forEach(exercise -> add(exercise, folder, page));
         }
         return page.build();
     }
 
     private static void add(Feedback.GradedExercise exercise, Optional<Path> folder, Page.Builder page) {
-        page.indented(2, Span.plain("  "), Span.strong(heading(exercise.id(), exercise.grade())));
+        page.indented(2, Span.plain("  "), Span.strong(heading(exercise.id(), exercise.grade(), List.of(exercise))));
         exercise.notes().forEach(note -> page.indented(4, Span.plain("    "), Span.warning(safe(note))));
         List<String> comment = exercise.comment().lines().toList();
         for (int line = 0; line < comment.size(); line++) {
@@ -87,7 +87,10 @@ final class FeedbackPage {
         }
     }
 
-    private static String heading(String name, Feedback.Grade grade) {
+    private static String heading(String name, Feedback.Grade grade, List<Feedback.GradedExercise> exercises) {
+        if (exercises.stream().anyMatch(Feedback.GradedExercise::wasNotDue)) {
+            return Message.of("{0}: not graded yet", safe(name));
+        }
         return grade.earned()
                 .map(earned -> Message.of("{0}: {1} of {2} points", safe(name), safe(earned), safe(grade.max())))
                 .orElseGet(() -> Message.of("{0}: your teacher has yet to decide the points", safe(name)));

@@ -13,6 +13,11 @@ import quorumbook.repl.page.Span;
 final class Greeting {
     private Greeting() {}
 
+    /** Whether the class has added a number to the name, because the name was taken. */
+    static boolean isNumbered(String name, String typedName) {
+        return name.startsWith(typedName + " (");
+    }
+
     static Outcome of(Welcome welcome, boolean joining, String typedName, Predicate<String> hasExercise) {
         String name = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
         if (!joining) {
@@ -21,9 +26,9 @@ final class Greeting {
             return new Outcome(true, Page.of(Span.faint(sentence)));
         }
         Outcome greeting = Outcome.done(Texts.of("You have joined the class as {0}.", name));
-        if (name.startsWith(typedName + " (")) {
+        if (isNumbered(name, typedName)) {
             greeting = greeting.withWarning(
-                    "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows.");
+                    "That name was taken, so yours has a number. If you have joined from another computer, ask your teacher to merge your two rows. Until then, your extensions and feedback show only there.");
         }
         Optional<String> missing =
                 welcome.exercises().stream().filter(hasExercise.negate()).findFirst();

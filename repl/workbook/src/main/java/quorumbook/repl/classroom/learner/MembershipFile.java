@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.FolderLock;
+import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -36,6 +38,20 @@ final class MembershipFile {
     record Content(List<Membership> classes) {
         Content {
             classes = List.copyOf(classes);
+        }
+    }
+
+    /** The same file, with the fields in which releases up to 1.12.0 stored what was not sent. */
+    record EarlierContent(List<EarlierOutbox> classes) {}
+
+    record EarlierOutbox(Optional<Map<String, String>> outbox, Optional<Set<String>> onlyIfNew) {
+        Outbox addTo(Outbox others) {
+            Outbox all = others;
+            for (Map.Entry<String, String> each : outbox.orElse(Map.of()).entrySet()) {
+                boolean isConditional = onlyIfNew.orElse(Set.of()).contains(each.getKey());
+                all = all.with(new Outbox.HandIn(each.getKey(), each.getValue(), isConditional, Optional.empty()));
+            }
+            return all;
         }
     }
 
@@ -81,7 +97,9 @@ final class MembershipFile {
         } catch (IOException e) {
             warn(e);
         }
-        return changed.withOutboxOf(find(cachedMemberships, membership).orElse(changed));
+        Outbox storedOutbox =
+                find(cachedMemberships, membership).orElse(changed).outbox();
+        return changed.withOutbox(own -> storedOutbox);
     }
 
     private static Optional<Membership> find(List<Membership> memberships, Membership withSameToken) {
@@ -91,9 +109,18 @@ final class MembershipFile {
     }
 
     private Optional<List<Membership>> readStored() throws IOException {
-        return file.isPresent() && Files.exists(file.get())
-                ? Optional.of(Json.readFile(file.get(), Content.class).classes())
-                : Optional.empty();
+        if (file.isEmpty() || !Files.exists(file.get())) {
+            return Optional.empty();
+        }
+        byte[] json = StoredFile.bytes(file.get());
+        List<Membership> stored =
+                new ArrayList<>(Json.readFile(file.get(), json, Content.class).classes());
+        List<EarlierOutbox> earlier =
+                Json.readFile(file.get(), json, EarlierContent.class).classes();
+        for (int index = 0; index < stored.size(); index++) {
+            stored.set(index, stored.get(index).withOutbox(earlier.get(index)::addTo));
+        }
+        return Optional.of(stored);
     }
 
     private static List<Membership> withReplaced(List<Membership> memberships, Membership latest) {

@@ -9,8 +9,16 @@ import java.util.Optional;
  * An assignment with its due time for one learner, including any extension. The constructor sanitises the text for display.
  *
  * @param worth each exercise's points, and whether full points need the extended check; absent unless the assignments have a rubric
+ * @param extended whether {@code due} is an extension; absent in an earlier release, like {@code handedIn}
+ * @param handedIn the exercises that the class has from any workbook of the learner's row
  */
-public record DueDate(String assignment, List<String> exercises, Instant due, Optional<Map<String, Worth>> worth) {
+public record DueDate(
+        String assignment,
+        List<String> exercises,
+        Instant due,
+        Optional<Map<String, Worth>> worth,
+        Optional<Boolean> extended,
+        Optional<Map<String, Timing>> handedIn) {
     public DueDate {
         assignment = SafeText.line(assignment, Limits.NAME_LENGTH);
         exercises = exercises.stream()
@@ -22,6 +30,13 @@ public record DueDate(String assignment, List<String> exercises, Instant due, Op
         public Worth {
             points = SafeText.line(points, Limits.NAME_LENGTH);
         }
+    }
+
+    /** Empty if nothing is handed in for the exercise in any of these assignments. */
+    public static Optional<Timing> timingOf(String exercise, List<DueDate> dates) {
+        return dates.stream()
+                .flatMap(date -> date.handedIn.map(all -> all.get(exercise)).stream())
+                .findFirst();
     }
 
     public Optional<Worth> worthOf(String exercise) {

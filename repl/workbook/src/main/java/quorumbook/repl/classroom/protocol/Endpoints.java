@@ -26,6 +26,12 @@ public final class Endpoints {
      */
     public static final String ONLY_IF_NEW = "only-if-new";
 
+    /**
+     * A query parameter of {@link #SUBMISSIONS}: the seconds since the learner first sent this text. It is a duration, so that it does not
+     * matter if the two computers' clocks differ.
+     */
+    public static final String WAITED = "waited";
+
     /** GET with {@code ?after=ID} returns an {@link Inbox}, as a long poll. */
     public static final String INBOX = "/v1/inbox";
 

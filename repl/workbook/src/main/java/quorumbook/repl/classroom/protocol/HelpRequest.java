@@ -13,7 +13,7 @@ import java.util.Optional;
 public record HelpRequest(String question, List<String> lines, Optional<SharedProgram> program)
         implements Json.Translatable {
     public HelpRequest {
-        question = SafeText.line(question, Limits.MESSAGE_LENGTH);
+        question = SafeText.line(question, Limits.OPEN_QUESTIONS_LENGTH);
         lines = lines.stream()
                 .skip(Math.max(0, lines.size() - Limits.SHARED_LINES))
                 .map(line -> SafeText.line(line, Limits.SHARED_LINE_LENGTH))

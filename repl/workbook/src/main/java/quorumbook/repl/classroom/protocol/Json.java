@@ -54,7 +54,11 @@ public final class Json {
 
     /** @throws IOException with a message that names the file */
     public static <T extends Record> T readFile(Path file, Class<T> type) throws IOException {
-        byte[] json = StoredFile.bytes(file);
+        return readFile(file, StoredFile.bytes(file), type);
+    }
+
+    /** Like {@link #readFile(Path, Class)}, for a file whose bytes the caller has read. */
+    public static <T extends Record> T readFile(Path file, byte[] json, Class<T> type) throws IOException {
         try {
             JsonNode content = parse(json);
             int version = content.path("version").asInt(0);

@@ -18,6 +18,7 @@ public final class Limits {
     public static final int STORED_BYTES_PER_LEARNER = 8 * 1024 * 1024;
     public static final int NAME_LENGTH = 60;
     public static final int MESSAGE_LENGTH = 500;
+    public static final int OPEN_QUESTIONS_LENGTH = 2_000;
     public static final int PREDICTION_LENGTH = 80;
     public static final int SHARED_LINES = 40;
     public static final int SHARED_LINE_LENGTH = 200;

@@ -33,7 +33,9 @@ final class AskCommand implements CommandHandler<Workbook> {
         if (arguments.text().equals(CANCEL)) {
             return JoinCommand.reply(workbook.classroom().lowerHand());
         }
-        boolean share = arguments.first().equals(SHARE);
+        // Only the first or the last word is the option. Elsewhere it may be the subject of the question.
+        String text = arguments.text().strip().replaceAll("^" + SHARE + "(\\s+|$)|\\s+" + SHARE + "$", "");
+        boolean share = !text.equals(arguments.text().strip());
         if (!share && arguments.first().startsWith("--")) {
             return Reply.refused(
                     Message.of("Type {0} to raise your hand, or /ask {1} to lower it.", Command.ASK.usage(), CANCEL));
@@ -43,7 +45,7 @@ final class AskCommand implements CommandHandler<Workbook> {
                         .flatMap(typed -> typed.text().lines())
                         .toList()
                 : List.of();
-        String question = SafeText.message(share ? arguments.rest() : arguments.text());
+        String question = SafeText.message(text);
         Optional<SharedProgram> program = share ? program(workbook.lesson()) : Optional.empty();
         Outcome outcome = workbook.classroom().raiseHand(new HelpRequest(question, lines, program));
         boolean hasNothingToShare = share && lines.isEmpty() && program.isEmpty();

@@ -16,6 +16,7 @@ import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.classroom.protocol.Timing;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -41,7 +42,8 @@ final class DueDates {
         }
         Page.Builder page = Page.builder().line(Span.title("Your class's assignments"));
         for (DueDate date : dates) {
-            String time = DueTime.format(date.due().atZone(ZoneId.systemDefault()));
+            String due = DueTime.format(date.due().atZone(ZoneId.systemDefault()));
+            String time = date.extended().orElse(false) ? Message.of("{0} (your extension)", due) : due;
             page.indented(
                     2,
                     date.due().isAfter(now)
@@ -49,6 +51,9 @@ final class DueDates {
                             : Span.faint(Message.of("{0} was due {1}:", date.assignment(), time)));
             for (String id : date.exercises()) {
                 page.indented(4, Span.plain("  "), Span.plain(line(id, date, state(workbook, id))));
+                DueDate.timingOf(id, dates)
+                        .filter(timing -> timing != Timing.PUNCTUAL)
+                        .ifPresent(timing -> page.indented(4, Span.plain("    "), Span.warning(timing.explanation())));
             }
         }
         Map<String, List<String>> byState = new TreeMap<>();
@@ -90,10 +95,16 @@ final class DueDates {
     private static String state(Workbook workbook, String exercise) throws InterruptedException {
         Optional<String> solution =
                 workbook.content().syllabus().find(exercise).flatMap(id -> HandInPlan.solution(workbook, id));
+        ClassroomLink classroom = workbook.classroom();
+        if (!classroom.storedExercises().contains(exercise)
+                && DueDate.timingOf(exercise, classroom.lastDueDates()).isPresent()) {
+            return solution.isEmpty()
+                    ? "handed in from your other workbook"
+                    : "solved, but the class has only the version from your other workbook";
+        }
         if (solution.isEmpty()) {
             return stateOfUnsolved(workbook, exercise);
         }
-        ClassroomLink classroom = workbook.classroom();
         Optional<Boolean> isStored = classroom.hasStored(exercise, solution.get());
         if (isStored.isEmpty() && classroom.mayHaveHandedIn(exercise)) {
             return "has passed /check";

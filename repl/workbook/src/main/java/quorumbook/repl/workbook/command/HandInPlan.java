@@ -93,7 +93,9 @@ final class HandInPlan {
             includedUnsolved.add(id);
         } else if (isStarted) {
             startedButLeftOut.add(id);
-        } else if (isDue) {
+        } else if (isDue
+                && DueDate.timingOf(id.toString(), workbook.classroom().lastDueDates())
+                        .isEmpty()) {
             dueWithoutWork.add(id);
         }
     }

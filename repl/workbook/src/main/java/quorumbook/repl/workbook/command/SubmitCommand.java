@@ -88,7 +88,7 @@ final class SubmitCommand implements CommandHandler<Workbook> {
     }
 
     private static HandInPlan.EarlierHandIn compareWithClassHandIn(ClassroomLink classroom, LessonId id, String work) {
-        if (!classroom.mayHaveHandedIn(id.toString())) {
+        if (!classroom.mayHaveHandedIn(id.toString()) || classroom.isQueued(id.toString(), work)) {
             return HandInPlan.EarlierHandIn.NONE;
         }
         if (!classroom.hasStored(id.toString(), work).orElse(false)) {
