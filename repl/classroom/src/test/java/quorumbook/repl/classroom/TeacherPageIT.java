@@ -254,8 +254,10 @@ class TeacherPageIT {
             browser.picture(SCREENSHOTS.resolve("classroom-large.png"));
             assertThat(value("document.querySelector('#grid-scroll').scrollTop"))
                     .isEqualTo("1000");
-            assertThat(value("[...document.querySelectorAll('.panel:not(#predictions)')].map(panel => panel.getBoundingClientRect())"
-                            + ".every(box => box.height > 50 && box.bottom <= innerHeight && box.right <= innerWidth)"))
+            assertThat(
+                            value(
+                                    "[...document.querySelectorAll('.panel:not(#predictions)')].map(panel => panel.getBoundingClientRect())"
+                                            + ".every(box => box.height > 50 && box.bottom <= innerHeight && box.right <= innerWidth)"))
                     .isEqualTo("true");
         }
     }

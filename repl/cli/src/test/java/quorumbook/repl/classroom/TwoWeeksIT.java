@@ -114,7 +114,7 @@ class TwoWeeksIT {
         assertThat(grade(" --release")).contains("week-1 10 5.5 1 0 1 1", "Released week-1");
         ana.enter("/feedback", "week-2: 10 of 10 points");
         assertThat(ana.text()).contains("week-1: 8.5 of 10 points", "Only the flag was wrong", "expected");
-        ben.enter("/feedback", "week-2: 0 of 10 points");
+        ben.enter("/feedback", "week-2: not graded yet");
         assertThat(ben.text())
                 .contains("week-1: 8 of 10 points", "takes 20% off 10 points")
                 .doesNotContain("Only the flag");

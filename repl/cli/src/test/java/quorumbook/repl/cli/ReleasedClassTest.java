@@ -36,6 +36,11 @@ class ReleasedClassTest extends Listening {
     void storedSharesAndTheRubricOfTheTermGiveTheSamePoints() throws IOException {
         Path gradebook = folder.resolve("grades/csv/gradebook.csv");
         Files.delete(gradebook);
+        // Ben's 0 for missing work is right only after the due time, so move that into the past.
+        for (Path file :
+                List.of(folder.resolve("term.yaml"), folder.resolve("classroom/private/feedback/week-1.json"))) {
+            Files.writeString(file, Files.readString(file).replace("2027-03-08", "2027-01-04"));
+        }
 
         grade(0, "--term=" + folder.resolve("term.yaml"));
 

@@ -57,7 +57,8 @@ public final class Uptime {
     /** Whether the class is known to have been off. Nothing is known about the time before the first record. */
     synchronized boolean wasOffAt(Instant time) {
         List<Period> all = untilNow();
-        return time.isAfter(all.get(0).from()) && all.stream().noneMatch(each -> each.contains(time));
+        return all.stream().anyMatch(each -> each.from().isBefore(time))
+                && all.stream().noneMatch(each -> each.contains(time));
     }
 
     private List<Period> untilNow() {

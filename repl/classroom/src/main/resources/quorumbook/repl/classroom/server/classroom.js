@@ -80,19 +80,22 @@ document.documentElement.addEventListener('pointerleave', () => hold(null));
 
 // Changes the update, so that the held list keeps its entries and their order. New entries are added at its end.
 function keepPlaces(update) {
-  const updated = new Map([...(update.getElementById(heldList.id)?.children ?? [])].map(entry => [entry.id, entry]));
-  const panel = heldList.closest('.panel');
-  const copy = panel.cloneNode(true);
-  const list = copy.querySelector('#' + heldList.id);
-  for (const entry of [...list.children]) {
+  const updatedList = update.getElementById(heldList.id);
+  const updated = new Map([...(updatedList?.children ?? [])].map(entry => [entry.id, entry]));
+  const entries = [...heldList.children].map(entry => {
     // A row of the grid keeps its height, but a longer question would push the entries below it down.
-    if (entry.matches('tr') && updated.has(entry.id)) entry.replaceWith(updated.get(entry.id));
-    else entry.inert = !updated.has(entry.id);
-    updated.delete(entry.id);
-  }
-  list.append(...updated.values());
+    const next = (entry.matches('tr') && updated.get(entry.id)) || entry.cloneNode(true);
+    next.inert = !updated.delete(entry.id);
+    return next;
+  });
+  const panel = heldList.closest('.panel');
   const updatedPanel = update.getElementById(panel.id);
-  if (updatedPanel) {
+  if (heldList.matches('tbody')) {
+    updatedList.replaceChildren(...entries, ...updated.values());
+  } else if (updatedPanel) {
+    // Another list of the panel may be above the held one, so only the title with its count is updated.
+    const copy = panel.cloneNode(true);
+    copy.querySelector('#' + heldList.id).replaceChildren(...entries, ...updated.values());
     copy.querySelector('h2').replaceWith(updatedPanel.querySelector('h2'));
     updatedPanel.replaceWith(copy);
   }
