@@ -115,7 +115,7 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private Outcome notJoined(String reason) {
-        return Outcome.refused(reason).withWarning(Texts.of("Nothing has changed. {0}", status()));
+        return Outcome.refused(reason).withWarning("Nothing has changed. /join alone shows the class that you are in.");
     }
 
     private Outcome join(Invitation invitation, Membership membership) throws InterruptedException {
