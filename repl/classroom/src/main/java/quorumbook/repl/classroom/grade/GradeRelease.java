@@ -24,7 +24,6 @@ import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.batch.ClassScores;
 import quorumbook.repl.grading.batch.StoredAttempts;
 import quorumbook.repl.grading.facts.NameList;
-import quorumbook.repl.grading.gradebook.Entry;
 import quorumbook.repl.grading.report.Stored;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -118,7 +117,9 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
             String id = scored.result().exercise();
             if (recipient.hasRival()) {
                 exercises.add(releasedBefore(recipient.row(), id).orElse(withoutPoints(scored, List.of())));
-            } else if (recipient.withheldMarks().contains(id)) {
+            } else if (recipient.withheldMarks().contains(id)
+                    || !scored.questions().isEmpty()) {
+                // While a question is open, the failed checks may be those of a version that will not count.
                 exercises.add(withoutPoints(scored, List.of()));
             } else if (!isDue && scored.result().nothingHandedIn() && !scored.is(Adjustment.Flag.OVERRIDDEN)) {
                 exercises.add(withoutPoints(scored, List.of(Sentence.of(Feedback.NOT_DUE, DueTime.format(due)))));

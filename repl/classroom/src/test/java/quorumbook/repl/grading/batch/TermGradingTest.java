@@ -31,9 +31,9 @@ import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.grade.GradedClassroom;
 import quorumbook.repl.classroom.learner.ClassroomClient;
 import quorumbook.repl.classroom.protocol.DueDate;
+import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.facts.Questions;
-import quorumbook.repl.classroom.protocol.Feedback;
 import quorumbook.repl.grading.format.Formats;
 import quorumbook.repl.grading.gradebook.GradebookFormat;
 import quorumbook.repl.grading.intake.GradescopeMetadata;
@@ -293,6 +293,18 @@ class TermGradingTest {
         post("learners/1/rename", "Benjamin Adeyemi");
 
         assertThat(due(ben)).isEqualTo(DUE.plus(Duration.ofDays(2)));
+    }
+
+    @Test
+    void aRenameWithoutARosterReleasesNoPenaltyWithinTheExtension() throws Exception {
+        Files.delete(rosterFile);
+        classroom.clock.advance(Duration.ofDays(1));
+        ClassroomClient ben = handIn("Ben Okafor", 5);
+        post("learners/1/rename", "Benjamin Adeyemi");
+
+        grade();
+
+        assertThat(points(ben)).singleElement().isIn("open", "10");
     }
 
     private static Instant due(ClassroomClient learner) throws Exception {
