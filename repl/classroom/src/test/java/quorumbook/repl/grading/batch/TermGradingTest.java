@@ -227,13 +227,15 @@ class TermGradingTest {
         assertThat(points(secondAna)).isEmpty();
         assertThat(said).contains("Ana Ruiz (2) gets no feedback", "Ben-Okafor does not see your mark");
 
-        ben.handIn(TREE, "// 0");
-        grade();
-        assertThat(ben.feedback().toString()).doesNotContain("Shown in the lab", "Optional[7]");
-
+        String unconfirmed = Files.readString(rosterFile);
         Files.writeString(rosterFile, "Name,Username,Quorumbook\nAna Ruiz,ana,\nBen Okafor,ben,Ben-Okafor\n");
         grade();
         assertThat(ben.feedback().toString()).contains("Shown in the lab");
+
+        Files.writeString(rosterFile, unconfirmed);
+        ben.handIn(TREE, "// 0");
+        grade();
+        assertThat(ben.feedback().toString()).doesNotContain("Shown in the lab", "Optional[7]");
     }
 
     @ParameterizedTest
