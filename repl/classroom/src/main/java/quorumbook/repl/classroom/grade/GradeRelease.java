@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
@@ -23,9 +22,7 @@ import quorumbook.repl.classroom.room.FeedbackFiles;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.batch.ClassScores;
 import quorumbook.repl.grading.batch.StoredAttempts;
-import quorumbook.repl.grading.facts.NameList;
 import quorumbook.repl.grading.report.Stored;
-import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -57,7 +54,7 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
                         each.row(), gradedAssignment(assignment, each, released.contains(assignment))));
             }
             if (released.contains(assignment)) {
-                lostPassWarning(assignment).ifPresent(warning -> page.line(Span.warning(warning)));
+
                 long changed = countChangedGrades(classroom.feedback().released(assignment.name()), feedback);
                 if (changed > 0) {
                     page.line(Span.warning(Message.of(
@@ -75,24 +72,6 @@ record GradeRelease(ClassRecords classroom, ClassScores scores, StoredAttempts a
             }
         }
         return page.build();
-    }
-
-    /** Warns of work that passed at the prompt but failed in grading. The release continues, because a learner can forge a pass. */
-    private Optional<String> lostPassWarning(Assignment assignment) {
-        List<String> lost = scores.grades().entries().stream()
-                .flatMap(entry -> entry.resultsFor(assignment.exercises()))
-                .filter(scored -> scores.marks()
-                        .getOrDefault(scored.result().attempt(), Set.of())
-                        .contains(SubmissionMark.LOST_PASS))
-                .filter(scored -> !scored.isMarked() || scored.is(Adjustment.Flag.CHANGED))
-                .map(scored ->
-                        scored.result().learner() + " (" + scored.result().exercise() + ")")
-                .toList();
-        return Optional.of(lost)
-                .filter(any -> !lost.isEmpty())
-                .map(any -> Message.of(
-                        "This work passed /check at the prompt, and is released as failed: {0}. To change its points, write them into overrides.csv and release again.",
-                        NameList.of(lost)));
     }
 
     private static long countChangedGrades(

@@ -62,7 +62,7 @@ final class ClassQuestions {
     }
 
     private void askWhose(Assignment.Extension extension, Assignment assignment) {
-        Fact<Optional<Person>> whose = questions.ask(
+        Fact<List<Person>> whose = questions.ask(
                 Question.about("extension")
                         .of(extension.student())
                         .basis(extension.student())
@@ -72,9 +72,9 @@ final class ClassQuestions {
                                 "Whose is the extension for '{0}' in {1}? It does not name one student of this class.",
                                 extension.student(), extension.where())),
                 answer -> answer.equals(NOBODY)
-                        ? Optional.of(Optional.empty())
-                        : onlyPerson(answer).map(Optional::of));
-        whose.value().flatMap(person -> person).ifPresent(person -> deadlines.grant(extension, person, assignment));
+                        ? Optional.of(List.of())
+                        : onlyPerson(answer).map(List::of));
+        whose.value().orElse(List.of()).forEach(person -> deadlines.grant(extension, person, assignment));
         if (whose.value().isEmpty()) {
             unclearExtensions.put(extension, whose.questions());
         }

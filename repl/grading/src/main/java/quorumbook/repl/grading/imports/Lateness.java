@@ -95,7 +95,7 @@ record Lateness(Deadlines deadlines, People people, Questions questions) {
                 .text(Message.of(
                         classWasOff
                                 ? "The workbook of {0} says that it first sent {1} at {2}, when the class was off. It arrived at {3}. Which time counts?"
-                                : "The workbook of {0} says that it first sent {1} at {2}, when the class was running. It arrived at {3}. Which time counts?",
+                                : "The workbook of {0} says that it first sent {1} at {2}, when the class is not known to have been off. It arrived at {3}. Which time counts?",
                         people.nameOf(handIn.learner()),
                         handIn.exercise(),
                         DueTime.format(sent.time().orElseThrow()),

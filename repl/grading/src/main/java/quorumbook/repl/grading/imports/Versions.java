@@ -169,11 +169,19 @@ final class Versions {
                     .ifPresent(each -> scored.add(lateness.deadlines()
                             .apply(each.delay(), withFileName(byRubric.apply(each.handIn()), each.handIn()))));
         }
-        undated.forEach((handIn, finding) -> {
-            if (!isBeatenByPunctualWork(byRubric.apply(handIn), finding.fewestDays(), scored)) {
-                open.addAll(finding.delay().questions());
-            }
-        });
+        // A late version that earns little still replaces a better one of the same day, so either all times matter or
+        // none.
+        Stream<Scored> lateAtBest = Stream.concat(
+                scored.stream().filter(each -> each.is(Adjustment.Flag.LATE)),
+                undated.entrySet().stream()
+                        .map(each -> lateness.deadlines()
+                                .apply(
+                                        new Delay(each.getValue().fewestDays(), Optional.empty(), false),
+                                        byRubric.apply(each.getKey()))));
+        if (undated.values().stream().anyMatch(each -> each.fewestDays() == 0)
+                || !lateAtBest.allMatch(each -> isBeatenByPunctualWork(each.points(), scored))) {
+            undated.values().forEach(each -> open.addAll(each.delay().questions()));
+        }
         return open.isEmpty() ? scored : List.of(latest.openFor(open));
     }
 
@@ -184,17 +192,10 @@ final class Versions {
                         .with(Sentence.of("Several files answer this exercise, and {0} is graded.", handIn.file())));
     }
 
-    private boolean isBeatenByPunctualWork(Scored byRubric, long fewestDays, List<Scored> known) {
-        Points atBest = lateness.deadlines()
-                .apply(new Delay(fewestDays, Optional.empty(), false), byRubric)
-                .points();
-        return fewestDays > 0
-                && known.stream()
-                        .anyMatch(each -> !each.is(Adjustment.Flag.LATE)
-                                && each.points()
-                                                .earned()
-                                                .compareTo(atBest.earned().add(atBest.open()))
-                                        >= 0);
+    private static boolean isBeatenByPunctualWork(Points atBest, List<Scored> known) {
+        return known.stream()
+                .anyMatch(each -> !each.is(Adjustment.Flag.LATE)
+                        && each.points().earned().compareTo(atBest.earned().add(atBest.open())) >= 0);
     }
 
     private Fact<Dated> lastOf(List<Dated> rivals, Function<HandIn, Scored> byRubric) {

@@ -69,7 +69,9 @@ final class TrueAnswers {
                                 .max()
                         / 100);
             case "assignment" ->
-                imported.get(Integer.valueOf(id[1])).iterator().next().week().name();
+                Collections.max(imported.get(Integer.valueOf(id[1])), Comparator.comparing(Upload::number))
+                        .week()
+                        .name();
             case "extension" -> id[1].endsWith("-able") ? id[1].replace("-able", "") : "nobody";
             case "column" ->
                 TermLedger.WEEKS.stream()

@@ -174,6 +174,17 @@ class UnknownFactsTest extends WeeklyClass {
         assertThat(points("tree")).containsExactly("ana 10", "ben 8", "cy open");
     }
 
+    @Test
+    void aWorseUploadOfTheSameLateDayReplacesABetterOne() throws Exception {
+        grade(download("first", "ana_101_1_tree.jsh=2"), "tree");
+        grade(download("second", "ana_LATE_101_2_tree.jsh=5"), "tree");
+        grade(download("third", "ana_LATE_101_3_tree.jsh=1"), "tree");
+
+        answer("late=1");
+
+        assertThat(points("tree")).containsExactly("ana 4");
+    }
+
     private String key(String firstName) {
         return last.scores().grades().entries().stream()
                 .filter(each -> each.name().startsWith(firstName))
