@@ -296,8 +296,11 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
         List<LessonId> namedExercises = names.isEmpty() ? List.of() : Exercises.named(names, content, spec);
         List<String> ids = namedExercises.stream().map(LessonId::toString).toList();
         worksheets = formats.worksheets(oneLearnerPerPath ? List.of() : submissions);
-        Optional<Roster> roster = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)))
-                .map(Roster::read);
+        Optional<Path> rosterFile = file("--roster", formats.rosterFile().filter(each -> !worksheets.contains(each)));
+        Optional<Roster> roster = rosterFile.map(Roster::read);
+        if (roster.filter(each -> !each.pointsPossible().isEmpty()).isPresent()) {
+            remembered().requireNoOlder("--roster", rosterFile.orElseThrow());
+        }
         // A rubric that the term's file names replaces a rubric that was given to an earlier command.
         Optional<Path> rubricFile =
                 term.rubric().filter(any -> rubric.file().isEmpty()).or(() -> file("--rubric", rubric.file()));

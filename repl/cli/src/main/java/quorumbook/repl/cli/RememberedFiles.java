@@ -125,4 +125,17 @@ final class RememberedFiles {
     void save(Store store) throws IOException {
         FILE.write(store, new Content(currentFiles, command, language));
     }
+
+    /** Refuses a file that is older than the other one that the last run had, as when a command is repeated from the shell's history. */
+    void requireNoOlder(String option, Path given) {
+        Optional.ofNullable(previousFiles.get(option))
+                .map(stored -> out.resolve(stored.relative()).normalize())
+                .filter(last -> !acceptsChanges
+                        && last.toFile().lastModified() > given.toFile().lastModified())
+                .ifPresent(last -> {
+                    throw new IllegalArgumentException(Message.of(
+                            "{1} is older than {2}, which the last run had, so it may lack grades that the site has. Leave out {0}, or add --accept-changes.",
+                            option, given, last));
+                });
+    }
 }

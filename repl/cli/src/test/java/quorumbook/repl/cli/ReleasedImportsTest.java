@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,21 @@ class ReleasedImportsTest extends Listening {
 
         assertThat(grade("--answer=late=1")).as(said()).isZero();
         assertUnchanged("canvas", "canvas/week-1.csv", "canvas/week-2.csv", "overrides.csv", "index.jsonl");
+    }
+
+    @Test
+    void anOlderExportDoesNotUndoWhatANewerOneHasSaid() throws IOException {
+        copy("canvas");
+        Path older = temp.resolve("course/export.csv");
+        Path newer = Files.writeString(
+                temp.resolve("course/newer.csv"), Files.readString(older).replace("ana,A,", "ana,A,EX"));
+        Files.setLastModifiedTime(older, FileTime.fromMillis(0));
+        grade("--roster=" + newer);
+
+        assertThat(grade("--roster=" + older)).isEqualTo(3);
+
+        assertThat(said()).contains("is older than");
+        assertThat(file("canvas/week-1.csv")).content().doesNotContain("ana");
     }
 
     @Test

@@ -82,7 +82,7 @@ public final class Extractor {
                     "class-report",
                     REPL
                             + "grading/((intake|facts)/.*|(report/(ClassPage|SubmissionMark)|rubric/Adjustment|roster/(Owners|Participants)|store/WriteFailures|term/(OverridesEditor|MarkQuestions)"
-                            + "|imports/(Import|Scopes|Versions|Lateness|ClassWork|CanvasGroups|FolderNamesakes|MoodleClass)"
+                            + "|imports/(Import|Scopes|Versions|Lateness|ClassWork|Contradictions|CanvasGroups|FolderNamesakes|MoodleClass)"
                             + "|gradebook/(SiteCsv|SiteGrades|Canvas\\w+|Moodle\\w+|Entries)"
                             + "|batch/(SubmissionReview|VerdictReview|MixedPoints|ClassScorer|ClassQuestions|WorkPlan|Exports|RunComparison|PointChanges|Import(List|Notices)|SiteAdvice|FeedbackZips|Remarks|LiveScores|Marking\\w*))\\.java)"));
 

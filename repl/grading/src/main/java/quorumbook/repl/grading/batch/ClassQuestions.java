@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.course.DueTime;
@@ -119,17 +117,26 @@ final class ClassQuestions {
         }
         List<String> exercises =
                 assignment.exercises().isEmpty() ? request.content().exerciseIds() : assignment.exercises();
-        Map<String, Set<Arrival>> downloaded = new HashMap<>();
+        // By person and import. If an upload has a later time too, it was saved again, or its download is older than
+        // that worksheet.
+        Map<String, Map<Integer, Arrival>> downloaded = new HashMap<>();
         work.handIns().stream()
                 .filter(each -> each.source().kind() == Import.Kind.DOWNLOAD && exercises.contains(each.exercise()))
                 .forEach(each -> people.owner(each.learner())
-                        .ifPresent(person -> downloaded
-                                .computeIfAbsent(person.key(), any -> new HashSet<>())
-                                .addAll(each.times())));
+                        .ifPresent(person -> each.times().stream()
+                                .filter(time -> time.kind() != Arrival.Kind.INSTANT)
+                                .forEach(time -> downloaded
+                                        .computeIfAbsent(person.key(), any -> new HashMap<>())
+                                        .merge(
+                                                each.source().number(),
+                                                time,
+                                                BinaryOperator.minBy(Comparator.comparing(Arrival::time))))));
         for (MoodleRow row : assignment.rows().values()) {
             Optional<Person> person =
                     work.participants().student(row.cells().participant()).flatMap(people::of);
-            Set<Arrival> times = person.map(each -> downloaded.get(each.key())).orElse(Set.of());
+            Collection<Arrival> times = person.map(each -> downloaded.get(each.key()))
+                    .orElse(Map.of())
+                    .values();
             // An upload without a time may be the one that the worksheet means.
             if (person.isPresent()
                     && !row.submittedAt().equals(Arrival.UNKNOWN)
@@ -143,7 +150,7 @@ final class ClassQuestions {
                                         row.submittedAt().time())
                                 .choice("ignore", Message.of("Only the downloaded work counts."))
                                 .text(Message.of(
-                                        "The worksheet has an upload of {0} that no download has. Download the submissions and the worksheet again, and grade both. Or is it to be ignored?",
+                                        "The worksheet has an upload of {0} for which no download has new files. Download the submissions and the worksheet again, and grade both. Or is it to be ignored, for example because the same files were saved again?",
                                         person.get().name())))
                         .questions();
                 exercises.forEach(

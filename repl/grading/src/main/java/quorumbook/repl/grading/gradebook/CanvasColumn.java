@@ -74,8 +74,7 @@ record CanvasColumn(Total total, BigDecimal ourMaximum, String heading, BigDecim
 
     /** The grade to import, if there is one. A number would cancel "excused". Adds a question that keeps the grade back to {@code open}. */
     Optional<BigDecimal> grade(Entry entry, SiteGrades onSite, List<Question> open) {
-        if (SiteCsv.hasNoUpload(entry, total.exercises())
-                && valueInCanvas(entry).isEmpty()) {
+        if (SiteCsv.hasNoUpload(entry, total.exercises()) && onSite.needsZero(total, entry, valueInCanvas(entry))) {
             // The teacher is told to enter this 0.
             onSite.remember(total, entry, BigDecimal.ZERO);
         }

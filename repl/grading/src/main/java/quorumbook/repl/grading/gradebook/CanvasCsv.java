@@ -87,7 +87,7 @@ final class CanvasCsv implements GradebookFormat {
         SiteCsv.noteOnMissingUploads(grades.entries().stream()
                         .filter(entry -> !columns.isEmpty() && SiteCsv.hasNoUpload(entry, exercises.current()))
                         .filter(entry -> columns.stream()
-                                .allMatch(each -> each.valueInCanvas(entry).isEmpty())))
+                                .allMatch(each -> onSite.needsZero(each.total(), entry, each.valueInCanvas(entry)))))
                 .ifPresent(notes::add);
         return new GradebookFile(
                 name + ".csv",

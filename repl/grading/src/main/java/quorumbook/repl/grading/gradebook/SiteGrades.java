@@ -3,9 +3,10 @@ package quorumbook.repl.grading.gradebook;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,12 +26,12 @@ import quorumbook.repl.grading.term.StateFile;
 public final class SiteGrades {
     private static final StateFile<Content> FILE = new StateFile<>("exported.json", Content.class);
 
-    private final Map<String, Map<String, Set<String>>> exported = new TreeMap<>();
+    private final Map<String, Map<String, List<String>>> exported = new TreeMap<>();
     private final Questions questions;
     private boolean isUnsaved;
 
-    /** @param grades by the exercises of a column, and by a digest of the student's id */
-    record Content(Map<String, Map<String, Set<String>>> grades) {}
+    /** @param grades by the exercises of a column, and by a digest of the student's id; the oldest first */
+    record Content(Map<String, Map<String, List<String>>> grades) {}
 
     public SiteGrades(Path gradesFolder, Questions questions) {
         this.questions = questions;
@@ -44,9 +45,13 @@ public final class SiteGrades {
     /** Whether a file may have our grade. {@code onSite} is the student's cell in the site's export. */
     synchronized Fact<Boolean> mayExport(Total column, Entry entry, String onSite, BigDecimal ours) {
         String present = Roster.number(onSite).map(Score::plain).orElse(onSite);
-        boolean isOurs = present.matches("-?")
-                || present.equals(Score.plain(ours))
-                || gradesOf(column, entry).contains(present);
+        List<String> earlier = gradesOf(column, entry);
+        boolean isOurs = present.matches("-?") || present.equals(Score.plain(ours)) || earlier.contains(present);
+        if (earlier.indexOf(present) > 0) {
+            // The site has moved past these, so only the teacher can bring one of them back.
+            earlier.subList(0, earlier.indexOf(present)).clear();
+            isUnsaved = true;
+        }
         Fact<Boolean> mayExport = isOurs
                 ? Fact.of(true)
                 : questions.ask(
@@ -67,12 +72,28 @@ public final class SiteGrades {
     }
 
     synchronized void remember(Total column, Entry entry, BigDecimal grade) {
-        isUnsaved |= gradesOf(column, entry).add(Score.plain(grade));
+        List<String> grades = gradesOf(column, entry);
+        String text = Score.plain(grade);
+        if (grades.isEmpty() || !grades.get(grades.size() - 1).equals(text)) {
+            grades.remove(text);
+            grades.add(text);
+            isUnsaved = true;
+        }
     }
 
-    private Set<String> gradesOf(Total column, Entry entry) {
+    /** Whether the student's cell is empty, or has points that came from this folder. */
+    synchronized boolean needsZero(Total column, Entry entry, String onSite) {
+        return onSite.isEmpty()
+                || Roster.number(onSite)
+                        .filter(each -> each.signum() > 0)
+                        .map(Score::plain)
+                        .filter(gradesOf(column, entry)::contains)
+                        .isPresent();
+    }
+
+    private List<String> gradesOf(Total column, Entry entry) {
         return exported.computeIfAbsent(String.join(" ", new TreeSet<>(column.exercises())), any -> new TreeMap<>())
-                .computeIfAbsent(id(entry), any -> new TreeSet<>());
+                .computeIfAbsent(id(entry), any -> new ArrayList<>());
     }
 
     /** A student's key changes with their first upload. */

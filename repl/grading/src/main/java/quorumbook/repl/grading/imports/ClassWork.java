@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
@@ -75,6 +76,7 @@ public final class ClassWork {
                 add(authorship, times, exercises, allGradedExercises);
             }
         }
+        askAboutContradictions();
         checkResultsOfEarlierReleases();
         addUngradedWork();
     }
@@ -142,6 +144,26 @@ public final class ClassWork {
                 .add(each));
     }
 
+    private void askAboutContradictions() {
+        Predicate<HandIn> isDownloaded = each -> each.source().kind() == Kind.DOWNLOAD && each.hasText();
+        Contradictions contradictions =
+                new Contradictions(handIns.stream().filter(isDownloaded).toList(), imports(), moodle);
+        handIns.replaceAll(each -> Optional.of(each)
+                .filter(isDownloaded)
+                .flatMap(contradictions::against)
+                .map(why -> askWhetherItCounts(
+                        "counts",
+                        each,
+                        Message.of(
+                                "Does the upload of {0} for {1} in import {2} count? {3}",
+                                keys.nameOf(each.learner()),
+                                each.exercise(),
+                                each.source().number(),
+                                why)))
+                .map(counts -> counts.is("no") ? each.with(Problem.MISSING) : each.with(counts.questions()))
+                .orElse(each));
+    }
+
     /**
      * Compares the texts that a release up to 1.11.0 has stored with the downloads for the same exercise. Those releases could store a wrong
      * time, a group's work under the group's name, or another week's upload.
@@ -172,7 +194,9 @@ public final class ClassWork {
                 counts = askWhetherItCounts(
                         "earlier",
                         old,
-                        "An earlier release has stored an upload of {0} for {1} that no download has. It may have come with another week's download. Does it count?");
+                        Message.of(
+                                "An earlier release has stored an upload of {0} for {1} that no download has. It may have come with another week's download. Does it count?",
+                                keys.nameOf(old.learner()), old.exercise()));
             }
             if (counts.is("no")) {
                 all.remove();
@@ -189,14 +213,17 @@ public final class ClassWork {
                 .anyMatch(each -> each.kind() == stored.kind() && each.time().equals(stored.time()));
     }
 
-    private Fact<String> askWhetherItCounts(String topic, HandIn handIn, String template) {
+    private Fact<String> askWhetherItCounts(String topic, HandIn handIn, String text) {
         return questions.ask(
                 Question.about(topic, LessonId.of(handIn.exercise()).name())
                         .of(handIn.learner())
-                        .basis(handIn.learner(), handIn.textSha256())
+                        .basis(
+                                handIn.learner(),
+                                handIn.textSha256(),
+                                handIn.times().get(0).kind())
                         .choice("yes", Message.of("It counts."))
                         .choice("no", Message.of("It does not count."))
-                        .text(Message.of(template, keys.nameOf(handIn.learner()), handIn.exercise())));
+                        .text(text));
     }
 
     /** Asks about the last draft of each answer that was never submitted. */
@@ -204,7 +231,11 @@ public final class ClassWork {
         drafts.values().removeIf(versions -> {
             HandIn last = Versions.inOrder(versions).get(versions.size() - 1);
             Fact<String> counts = askWhetherItCounts(
-                    "draft", last, "Moodle has only a draft of {0} for {1}, which was not submitted. Does it count?");
+                    "draft",
+                    last,
+                    Message.of(
+                            "Moodle has only a draft of {0} for {1}, which was not submitted. Does it count?",
+                            keys.nameOf(last.learner()), last.exercise()));
             if (counts.is("yes")) {
                 versions.stream()
                         .filter(each -> each.source().number() == last.source().number())

@@ -1,5 +1,6 @@
 package quorumbook.repl.grading.imports;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -103,6 +104,22 @@ final class MoodleClass {
         return source.kind() == Import.Kind.DOWNLOAD
                 && upload.identity().site() == Identity.Site.MOODLE
                 && assignmentOf(source).hasGroups();
+    }
+
+    /** Whether a worksheet has a submission from the upload's participant, and one that was saved later has none. */
+    boolean wasRemoved(Submitted upload, Import source) {
+        if (assignmentOf(source).hasGroups()) {
+            return false;
+        }
+        List<MoodleRow> all = rowsOf(
+                upload.identity().id(), worksheetsByExercises.getOrDefault(scopes.namedExercises(source), List.of()));
+        Optional<Instant> lastSeen = all.stream()
+                .filter(row -> !row.hasNoSubmission())
+                .map(MoodleRow::savedAt)
+                .max(Comparator.naturalOrder());
+        return all.stream()
+                .anyMatch(row -> row.hasNoSubmission()
+                        && lastSeen.filter(row.savedAt()::isAfter).isPresent());
     }
 
     /** The upload's author, or one author for each member of its group. */

@@ -52,7 +52,7 @@ public final class Scopes {
     }
 
     private Fact<List<String>> scope(Import download, List<Import> later, Questions questions) {
-        List<String> named = download.scope().exercisesIn(term);
+        List<String> named = withRestOfAssignment(download);
         List<Import> others = imports.active(Kind.DOWNLOAD).stream()
                 .filter(each -> each.number() != download.number())
                 .toList();
@@ -91,6 +91,19 @@ public final class Scopes {
             raisedByNewImports.addAll(scope.questions());
         }
         return scope;
+    }
+
+    /** Moodle has one grade for an assignment, so its downloads count for all exercises that any of them was given for. */
+    private List<String> withRestOfAssignment(Import download) {
+        List<String> own = download.scope().exercisesIn(term);
+        List<Assignment> assignments = term.findByExercise(own);
+        Stream<String> ofOthers = imports.active(Kind.DOWNLOAD).stream()
+                .filter(each -> shareParticipants(each, download))
+                .map(each -> each.scope().exercisesIn(term))
+                .filter(exercises -> term.findByExercise(exercises).equals(assignments)
+                        && !(assignments.isEmpty() && Collections.disjoint(exercises, own)))
+                .flatMap(List::stream);
+        return Stream.concat(own.stream(), ofOthers).distinct().sorted().toList();
     }
 
     private boolean shareParticipants(Import one, Import other) {

@@ -67,9 +67,11 @@ public record MoodleRow(Student cells, Instant savedAt, Arrival submittedAt, Arr
 
     /** Whether Moodle calls the student's work overdue, in a worksheet that was not saved before {@code due}. */
     public boolean isMissingAfter(Instant due) {
-        return OVERDUE.matcher(cells.cell(Column.STATUS)).find()
-                && savedAt.isAfter(due)
-                && cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
+        return OVERDUE.matcher(cells.cell(Column.STATUS)).find() && savedAt.isAfter(due) && hasNoSubmission();
+    }
+
+    public boolean hasNoSubmission() {
+        return cells.cell(Column.SUBMISSION_MODIFIED).equals("-");
     }
 
     /**

@@ -24,15 +24,15 @@ final class Owners {
         Map<String, Student> matched = new HashMap<>(found.matched());
         Map<String, List<Student>> unmatched = new HashMap<>(found.unmatched());
         found.unmatched().forEach((key, candidates) -> {
-            Fact<Optional<Student>> owner = questions.ask(
+            Fact<List<Student>> owner = questions.ask(
                     question(key, candidates, lookup),
                     answer -> answer.equals(NOBODY)
-                            ? Optional.of(Optional.empty())
-                            : only(answer, lookup).map(Optional::of));
+                            ? Optional.of(List.of())
+                            : only(answer, lookup).map(List::of));
             owner.questions().forEach(question -> open.put(key, question));
-            owner.value().ifPresent(student -> {
+            owner.value().ifPresent(students -> {
                 unmatched.remove(key);
-                student.ifPresent(each -> matched.put(key, each));
+                students.forEach(each -> matched.put(key, each));
             });
         });
         matching = new Matching(found.roster(), matched, unmatched, found.departedKeys());

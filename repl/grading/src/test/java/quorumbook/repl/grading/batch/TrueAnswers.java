@@ -81,6 +81,7 @@ final class TrueAnswers {
                         .orElseThrow()
                         .toString();
             case "mark" -> "keep";
+            case "upload" -> "ignore";
             default -> throw new AssertionError("This term has no reason to ask: " + question.text());
         };
     }

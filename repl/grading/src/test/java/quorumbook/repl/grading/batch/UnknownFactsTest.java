@@ -3,8 +3,11 @@ package quorumbook.repl.grading.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -183,6 +186,106 @@ class UnknownFactsTest extends WeeklyClass {
         answer("late=1");
 
         assertThat(points("tree")).containsExactly("ana 4");
+    }
+
+    @Test
+    void aStudentWhoHasLeftAGroupInGradescopeIsAQuestion() throws Exception {
+        String upload =
+                "submission_1:\n  :created_at: 2026-03-01 12:00:00 Z\n  :submitters:\n  - {':name': Ana, ':email': a@example.org}\n";
+        Path first = download("first", "submission_1/tree.jsh=5");
+        Files.writeString(
+                first.resolve("submission_metadata.yml"), upload + "  - {':name': Ben, ':email': b@example.org}\n");
+        Path second = download("second", "submission_1/tree.jsh=5", "submission_2/tree.jsh=2");
+        Files.writeString(
+                second.resolve("submission_metadata.yml"),
+                upload
+                        + "submission_2:\n  :created_at: 2026-02-28 12:00:00 Z\n  :submitters:\n  - {':name': Ben, ':email': b@example.org}\n");
+        grade(first, "tree");
+        grade(second, "tree");
+        assertThat(points("tree")).containsExactly("Ana 10", "Ben open");
+
+        answer("counts=no");
+
+        assertThat(points("tree")).containsExactly("Ana 10", "Ben 4");
+    }
+
+    @Test
+    void anUploadThatCanvasMarksAsLateAfterwardsIsAQuestion() throws Exception {
+        grade(download("first", "ana_101_1_tree.jsh=5"), "tree");
+        grade(download("second", "ana_LATE_101_1_tree.jsh=5"), "tree");
+        assertThat(points("tree")).containsExactly("ana open");
+
+        answer("counts=no", "late=2");
+
+        assertThat(points("tree")).containsExactly("ana 8");
+    }
+
+    @Test
+    void anOlderFileThatIsHandedInAgainIsAQuestion() throws Exception {
+        grade(download("first", "ana_101_2_tree.jsh=3"), "tree");
+        grade(download("second", "ana_101_1_tree.jsh=5", "ben_102_3_tree.jsh=5"), "tree");
+        assertThat(points("tree")).containsExactly("ana open", "ben 10");
+
+        answer("counts=no");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben 10");
+    }
+
+    @Test
+    void anUploadThatMoodleNoLongerHasIsAQuestion() throws Exception {
+        worksheet("2026-03-01T13:00:00Z", "Submitted for grading,,10,\"Sunday, 1 March 2026, 9:00 AM\"");
+        grade(download("first", "Ana_1_assignsubmission_file/tree.jsh=5"), "tree");
+        worksheet("2026-03-09T13:00:00Z", "No submission - Assignment is overdue by: 6 days,,10,-");
+        grade(folder.resolve("first"), "tree");
+        assertThat(points("tree")).containsExactly("Ana open");
+
+        answer("counts=no");
+
+        assertThat(exported("moodle/week-1-worksheet.csv")).contains("Ana,0.00");
+    }
+
+    @Test
+    void aGradeThatTheTeacherHasPutBackOnTheSiteIsNotTakenForOurs() throws Exception {
+        String row = "Submitted for grading,%s,10,\"Sunday, 1 March 2026, 9:00 AM\"";
+        Path download = download("first", "Ana_1_assignsubmission_file/tree.jsh=5");
+        worksheet("2026-03-03T13:00:00Z", row.formatted(""));
+        grade(download, "tree");
+        Files.writeString(served.out.resolve("overrides.csv"), "student,exercise,points,comment\nAna,tree,5,\n");
+        grade(download, "tree");
+        worksheet("2026-03-04T13:00:00Z", row.formatted("5.00"));
+        grade(download, "tree");
+        assertThat(questions()).isEmpty();
+
+        worksheet("2026-03-05T13:00:00Z", row.formatted("10.00"));
+        grade(download, "tree");
+
+        assertThat(questions()).containsExactly("site/week-1/Ana");
+    }
+
+    @Test
+    void moodlesAssignmentGetsOneGradeEvenIfADownloadIsGivenForOneOfItsExercises() throws Exception {
+        Files.writeString(
+                served.term, "assignments: [{name: week-1, exercises: [tree, acl], due: 2026-03-02 23:59 UTC}]");
+        worksheet("2026-03-03T13:00:00Z", "Submitted for grading,,10,\"Sunday, 1 March 2026, 9:00 AM\"");
+        grade(download("first", "Ana_1_assignsubmission_file/tree.jsh=5"), "tree", "acl");
+        worksheet("2026-03-04T13:00:00Z", "Submitted for grading,,10,\"Monday, 2 March 2026, 9:00 AM\"");
+
+        grade(
+                download("second", "Ana_1_assignsubmission_file/tree.jsh=5", "Ana_1_assignsubmission_file/acl.jsh=4"),
+                "acl");
+
+        assertThat(exported("moodle/week-1-worksheet.csv")).contains("Ana,9.00");
+        assertThat(served.out.resolve("moodle/acl-worksheet.csv")).doesNotExist();
+    }
+
+    /** Writes Moodle's worksheet with Ana's status, grade, maximum and time. */
+    private void worksheet(String saved, String cells) throws IOException {
+        served.formats = List.of("moodle");
+        Files.writeString(
+                served.roster,
+                "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\nParticipant 1,Ana,a@example.org,"
+                        + cells + ",-\n");
+        Files.setLastModifiedTime(served.roster, FileTime.from(Instant.parse(saved)));
     }
 
     private String key(String firstName) {
