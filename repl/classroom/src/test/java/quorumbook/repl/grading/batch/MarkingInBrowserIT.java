@@ -69,20 +69,45 @@ class MarkingInBrowserIT implements PageActions {
     }
 
     @Test
-    void theFirstScreenHasChangedMarksAndTheTableAndOneClickRescales() throws Exception {
+    void oneAnswerSaysOutOfHowMuchAllMarksWere() throws Exception {
         open(MarkingScreen.link("ana", TREE));
         insert("9");
         browser.navigateBy(() -> clickOn("#save-group"));
         AtomicFiles.write(served.rubric, "points: 20");
 
         open("");
-        assertThat(text(".look")).contains("ana", "9/20", "from 10 to 20");
-        await(element(".matrix tbody tr") + ".getBoundingClientRect().bottom < innerHeight");
-        browser.navigateBy(() -> clickOn(".rescale"));
+        assertThat(text(".look")).contains("ana", "from 10 to 20");
+        clickOn(".look summary");
+        browser.navigateBy(() -> clickOn(".look details button[value='10']"));
 
         awaitText(".matrix tbody .points", "18");
-        assertThat(text("main")).doesNotContain("Submissions to read");
+        assertThat(text("main")).contains("Your answers").doesNotContain("Submissions to read", "Questions (");
         assertThat(browser.heard("Runtime.exceptionThrown")).isEmpty();
+    }
+
+    @Test
+    void textThatIsNotSavedIsLabelledAndCanBeDiscarded() throws Exception {
+        open(MarkingScreen.link("ana", TREE));
+        insert("9");
+        open(MarkingScreen.link("ana", TREE));
+        await("!" + element("#unsaved") + ".hidden");
+
+        browser.navigateBy(() -> clickOn("#discard"));
+
+        await(element("#unsaved") + ".hidden");
+        assertThat(browser.value(element("[name=points]") + ".value").asString())
+                .isEmpty();
+    }
+
+    @Test
+    void aMarkThatIsOpenedAgainSelectsOnlyItsLearner() throws Exception {
+        served.post("marks", served.form(TREE, "7", "About Ana", "ana"));
+
+        open(MarkingScreen.link("ana", TREE));
+
+        assertThat(browser.value("[...document.querySelectorAll('.members :checked')].map(box => box.value).join()")
+                        .asString())
+                .isEqualTo("ana");
     }
 
     private void open(String path) throws InterruptedException {
