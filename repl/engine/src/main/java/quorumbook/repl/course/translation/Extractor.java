@@ -48,7 +48,7 @@ public final class Extractor {
                     "checks",
                     LABS
                             + "(\\w+\\.java|io/Unexpected\\.java|(kit|search|worker|history|probe|text|program|output)/.*)"),
-            new Area("web", REPL + "workbook/web/.*|" + JTE + "(web|figure)/.*"),
+            new Area("web", REPL + "workbook/web/.*|" + JTE + "(web|figure|book)/.*"),
             new Area("timeline", REPL + "page/timeline/.*|" + JTE + "timeline/.*"),
             new Area("failure-page", REPL + "page/failure/.*|" + JTE + "failure/.*"),
             new Area("attempt", REPL + "attempt/.*"),

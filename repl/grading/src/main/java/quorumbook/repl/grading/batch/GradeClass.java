@@ -1,6 +1,7 @@
 package quorumbook.repl.grading.batch;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -152,7 +153,12 @@ public record GradeClass(
     }
 
     static Overrides readOverrides(GradeRequest request, People people) {
-        return Overrides.in(request.out(), people, request.content().exerciseIds(), request.rubric());
+        Overrides overrides =
+                Overrides.in(request.out(), people, request.content().exerciseIds(), request.rubric());
+        if (!request.acceptsChanges() && Files.exists(request.out().resolve(LastRun.FILE.name()))) {
+            overrides.requireSnapshots(request.out());
+        }
+        return overrides;
     }
 
     GradeClass with(Overrides newOverrides) {

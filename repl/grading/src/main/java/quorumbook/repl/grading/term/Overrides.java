@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.result.AttemptResult;
@@ -50,6 +51,16 @@ public final class Overrides {
                 .read(file ->
                         new OverridesFile(file, people, knownExercises, rubric::max, overrides.snapshots, remarks)));
         return overrides;
+    }
+
+    /** For a folder that has been graded before. Without that file, each mark would be taken to be for today's work and maximum. */
+    public void requireSnapshots(Path outputFolder) {
+        Path file = outputFolder.resolve(OverridesFolder.SNAPSHOTS_FILE);
+        if (!lines.isEmpty() && Files.notExists(file)) {
+            throw new IllegalArgumentException(Message.of(
+                    "{0} is missing, which says what each mark was given for. Restore it from a backup, or add --accept-changes if the marks are for today's work and maximum.",
+                    file));
+        }
     }
 
     /** Warnings about what was guessed or skipped while the files were read. */

@@ -55,6 +55,19 @@ class GradesFolderTest extends WeeklyClass {
     }
 
     @Test
+    void marksDoNotCountWithoutTheFileThatSaysWhatTheyWereGivenFor() throws Exception {
+        Files.writeString(served.out.resolve("overrides.csv"), "student,exercise,points,comment\nana,tree,7,\n");
+        gradeWithoutDownload();
+        Files.delete(served.out.resolve("overrides-seen.json"));
+        assertThatThrownBy(this::gradeWithoutDownload).hasMessageContaining("overrides-seen.json is missing");
+
+        served.acceptsChanges = true;
+        gradeWithoutDownload();
+
+        assertThat(points("tree")).containsExactly("ana 7");
+    }
+
+    @Test
     void theNumberOfAnImportIsNeverUsedAgain() throws Exception {
         Files.writeString(served.term, TERM.replace("10% per day", "0%"));
         Path own = download("class", "ben/acl.jsh=5", "ben/sync.jsh=5");
