@@ -264,7 +264,12 @@ class IdeProjectTest {
                 "press ENTER");
         Files.writeString(folder.resolve("scheduler-assign.jsh"), "int one = 1;");
 
-        assertThat(handedIn()).hasSize(4).containsEntry("zookeeper/scheduler-assign", text("int one = 1;"));
+        assertThat(handedIn()).hasSize(4);
+        assertThat(handedIn().get("zookeeper/scheduler-assign"))
+                .isInstanceOfSatisfying(SubmittedAnswer.Text.class, answer -> {
+                    assertThat(answer.text()).isEqualTo("int one = 1;");
+                    assertThat(answer.rivals()).hasSize(2);
+                });
     }
 
     @Test

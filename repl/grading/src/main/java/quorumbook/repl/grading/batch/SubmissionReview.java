@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.labs.Lab;
@@ -37,16 +38,17 @@ import quorumbook.repl.grading.run.BareProgram;
  */
 final class SubmissionReview {
     private final GradeClass gradeClass;
-    private final Map<String, List<String>> remarksByExercise = new LinkedHashMap<>();
+    private final Map<String, List<String>> remarksByExercise = new ConcurrentHashMap<>();
 
     // These three maps are keyed by the id of the attempt.
     private final Map<String, List<VerdictReview>> verdictReviews = new LinkedHashMap<>();
-    private final Map<String, Set<SubmissionMark>> marks = new HashMap<>();
+    private final Map<String, Set<SubmissionMark>> marks = new ConcurrentHashMap<>();
     private final Map<String, List<Sentence>> notes = new HashMap<>();
 
     SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, GradeClass gradeClass)
             throws IOException {
         this.gradeClass = gradeClass;
+        Map<LessonId, Map<AttemptResult, String>> textsByExercise = new LinkedHashMap<>();
         for (LessonId exercise : attempts.content().exercises()) {
             Map<AttemptResult, String> texts = attempts.submissions(grades, exercise);
             if (!texts.isEmpty()) {
@@ -59,14 +61,20 @@ final class SubmissionReview {
                 findIncomplete(exercise, textsOfDistinctAttempts, attempts);
                 findSharedSeeds(exercise, texts.keySet());
                 findLeftOutCode(attempts.content().lab(exercise).orElseThrow(), texts);
-                SamePrograms programs = SamePrograms.of(attempts.content(), exercise, texts.values());
-                findCopies(exercise, texts, programs);
-                PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
-                texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
-
-                points.equalWorkWithUnequalPoints(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
+                textsByExercise.put(exercise, texts);
             }
         }
+        // Comparing a term's programs takes seconds, and each exercise has its own remarks and attempts.
+        List.copyOf(textsByExercise.entrySet()).parallelStream()
+                .forEach(each -> compare(each.getKey(), each.getValue(), attempts, rubric));
+    }
+
+    private void compare(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts, Rubric rubric) {
+        SamePrograms programs = SamePrograms.of(attempts.content(), exercise, texts.values());
+        findCopies(exercise, texts, programs);
+        PointsReview points = new PointsReview(exercise, attempts, rubric, programs);
+        texts.forEach((result, text) -> points.of(result, text).ifPresent(mark -> mark(result, mark)));
+        points.equalWorkWithUnequalPoints(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
     }
 
     private void compareWithPrompt(AttemptResult result, String text, CourseContent content) {
