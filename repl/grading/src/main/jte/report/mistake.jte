@@ -20,12 +20,12 @@
         !{var actuals = kinds.stream().map(CheckResult::actual).distinct().toList();}
         <div class="evidence">
             <p class="claim">
-                <span class="sign" aria-hidden="true">✗</span> <span class="unseen">${Texts.of("fail:")}</span> ${UntrustedText.cut(page.withTemplate(check.claim()), 200)} <code>${check.id()}</code>
+                <span class="sign" aria-hidden="true">✗</span> <span class="unseen">${Texts.of("fail:")}</span> ${UntrustedText.cut(page.texts().withTemplate(group, check.claim()), 200)} <code>${check.id()}</code>
             </p>
             <dl>
-                @template.report.row("expected", page.withTemplate(check.expected()))
+                @template.report.row("expected", page.texts().withTemplate(group, check.expected()))
                 @for(var actual : actuals.stream().limit(shown).toList())
-                    @template.report.row("actual", page.withTemplate(actual))
+                    @template.report.row("actual", page.texts().withTemplate(group, actual))
                 @endfor
             </dl>
             @if(actuals.size() > shown)<p class="about">${Texts.of("and {0} more of the kind", actuals.size() - shown)}</p>@endif

@@ -239,7 +239,8 @@ class GradeIT {
                 "--jobs=1",
                 "--out=" + out());
 
-        assertThat(graded.exitCode()).as(graded.said()).isZero();
+        assertThat(graded.exitCode()).as(graded.said()).isEqualTo(2);
+        assertThat(graded.said()).contains("--answer verdict/compare-and-set/myRetry=stands");
         assertThat(out().resolve(VerdictTable.FILE))
                 .content()
                 .contains("untilAnswered,zookeeper/compare-and-set,pass,");

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import quorumbook.labs.kit.Message;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.DueTime;
 import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.imports.ClassWork;
+import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.HandIns;
 import quorumbook.repl.grading.imports.Import;
 import quorumbook.repl.grading.imports.MoodleAssignment;
@@ -27,7 +29,7 @@ import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Deadlines;
 
-/** The questions that arise from the term's file and Moodle's worksheets, and the learners whose points they could change. */
+/** The questions that arise from the term's file, Moodle's worksheets and misplaced work, and the learners whose points they could change. */
 final class ClassQuestions {
     private static final String NOBODY = "nobody";
 
@@ -38,8 +40,9 @@ final class ClassQuestions {
     private final Questions questions;
     private final Map<Assignment.Extension, List<Question>> unclearExtensions = new LinkedHashMap<>();
     private final Map<String, List<Question>> aboutDueTimes = new HashMap<>();
-    /** The key is a list of the person's key and the exercise. */
+    // The key of both maps is a list of the person's key and the exercise.
     private final Map<List<String>, List<Question>> aboutMissingUploads = new HashMap<>();
+    private final Map<List<String>, HandIn> misplaced = new HashMap<>();
 
     /** Also grants the extensions whose students the teacher has named. */
     ClassQuestions(GradeRequest request, ClassWork work, People people, Deadlines deadlines, Questions questions) {
@@ -57,6 +60,12 @@ final class ClassQuestions {
             }
         }
         work.moodleAssignments().forEach(this::findMissingUploads);
+        for (HandIn each : work.ungradedHandIns()) {
+            if (!work.isDraft(each) && each.upload().identity().site().isCourseSite()) {
+                people.owner(each.learner())
+                        .ifPresent(person -> misplaced.put(List.of(person.key(), each.exercise()), each));
+            }
+        }
     }
 
     private void askWhose(Assignment.Extension extension, Assignment assignment) {
@@ -159,6 +168,19 @@ final class ClassQuestions {
         }
     }
 
+    /** The upload's time and its mark of lateness belong to the other assignment, so only a mark can give this work points. */
+    private List<Question> askAboutMisplaced(Person person, HandIn handIn) {
+        return questions
+                .ask(Question.about("misplaced", LessonId.of(handIn.exercise()).name())
+                        .of(person.key())
+                        .basis(handIn.learner(), handIn.textSha256())
+                        .choice("ignore", Message.of("It does not count."))
+                        .text(Message.of(
+                                "The work of {0} for {1} arrived only in another assignment's upload. Is it to be ignored? If not, read it with --web, and give it a mark.",
+                                person.name(), handIn.exercise())))
+                .questions();
+    }
+
     /** The extensions that name no student of this class, and about which the teacher has said nothing. */
     List<Assignment.Extension> unclearExtensions() {
         return List.copyOf(unclearExtensions.keySet());
@@ -177,6 +199,9 @@ final class ClassQuestions {
         person.student()
                 .filter(any -> isMissing)
                 .ifPresent(student -> open.addAll(work.participants().questionsAbout(student)));
+        Optional.ofNullable(misplaced.get(List.of(person.key(), exercise)))
+                .filter(any -> isMissing)
+                .ifPresent(handIn -> open.addAll(askAboutMisplaced(person, handIn)));
         request.term().findByExercise(exercise).ifPresent(assignment -> {
             boolean mayBeCharged = assignment.late().percent() > 0
                     && person.keys().stream().anyMatch(key -> handIns.mayBeLate(key, exercise));

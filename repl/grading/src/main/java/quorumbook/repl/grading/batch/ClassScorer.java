@@ -22,7 +22,6 @@ import quorumbook.repl.grading.gradebook.Scoring;
 import quorumbook.repl.grading.imports.HandIn;
 import quorumbook.repl.grading.imports.Verdicts;
 import quorumbook.repl.grading.report.ServedReport;
-import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.roster.Matching;
 import quorumbook.repl.grading.rubric.Adjustment;
@@ -32,7 +31,6 @@ import quorumbook.repl.grading.store.Store;
 import quorumbook.repl.grading.term.Assignment;
 import quorumbook.repl.grading.term.Overrides;
 import quorumbook.repl.grading.term.Term;
-import quorumbook.repl.runtime.JavaLevelNotes;
 
 /** Computes the points of a class, for {@code grade} and for its web page. After a new mark, only that learner is scored again. */
 final class ClassScorer {
@@ -84,9 +82,8 @@ final class ClassScorer {
                         gradeClass.matching().map(Matching::remarks).orElse(List.of()).stream(),
                         Remarks.of(gradeClass).stream())
                 .toList();
-        findingsOfGrader = new ArrayList<>(MixedPoints.remarks(
-                unmarked.results().stream().map(Scored::result).toList()));
-        findingsOfGrader.addAll(newerJavaRemarks(unmarked));
+        findingsOfGrader = MixedPoints.remarks(
+                unmarked.results().stream().map(Scored::result).toList());
         step.next("comparing the programs");
         review = new SubmissionReview(unmarked, new StoredAttempts(store, request.content()), rubric, gradeClass);
         unmarked.entries().forEach(entry -> rows.put(entry.key(), entry.map(review::withNotes)));
@@ -108,9 +105,6 @@ final class ClassScorer {
                     new ServedReport.Uncounted(
                             gradeClass.request().rubric().scored(result.get()),
                             handIn.source().name()));
-            if (shown.nothingHandedIn()) {
-                review.mark(shown, SubmissionMark.OTHER_UPLOAD);
-            }
         }
     }
 
@@ -138,7 +132,7 @@ final class ClassScorer {
                 .toList();
         GradeClass current = gradeClass.with(overrides);
         List<String> exercisesOfRun = ClassScores.exercisesOfRun(current, exercises);
-        List<String> allNotices = notices(current, exercisesOfRun);
+        List<String> allNotices = notices(current);
         List<Question> questions = Stream.concat(
                         current.questionsAboutSubmissions().stream(),
                         shown.stream().flatMap(each -> each.questions().stream()))
@@ -169,9 +163,9 @@ final class ClassScorer {
                 PointChanges.NONE);
     }
 
-    private List<String> notices(GradeClass current, List<String> exercisesOfRun) {
+    private List<String> notices(GradeClass current) {
         List<String> all = new ArrayList<>(current.overrides().remarks());
-        all.addAll(new ImportNotices(current, exercisesOfRun).all());
+        all.addAll(new ImportNotices(current).all());
         all.addAll(notices);
         for (String id : current.overrides().exercises()) {
             if (!exercises.assigned().contains(id)) {
@@ -232,21 +226,5 @@ final class ClassScorer {
                         .filter(each -> shown.containsAll(each.exercises()))
                         .map(Assignment::total)
                         .toList());
-    }
-
-    private static List<String> newerJavaRemarks(ClassGrades grades) {
-        List<String> remarks = new ArrayList<>();
-        for (Scored each : grades.results()) {
-            AttemptResult result = each.result();
-            List<String> notes = result.limits().stream()
-                    .filter(JavaLevelNotes::isJavaLevelNote)
-                    .toList();
-            if (!notes.isEmpty()) {
-                remarks.add(Message.of(
-                        "The submission of {0} for {1} uses newer Java: {2}. If you have raised the Java level since, add --rejudge.",
-                        result.learner(), result.exercise(), String.join("; ", notes)));
-            }
-        }
-        return remarks;
     }
 }

@@ -254,12 +254,6 @@ public record GradeClass(
         return people.owner(learner).isPresent();
     }
 
-    boolean isUnmarked(HandIn handIn) {
-        return people.owner(handIn.learner())
-                .filter(person -> !overrides.has(person, handIn.exercise()))
-                .isPresent();
-    }
-
     /** What tells each person from a namesake, by their key. */
     Map<String, ClassInfo.Details> details() {
         Map<String, Set<String>> teams = new HashMap<>();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,8 +49,14 @@ final class SamePrograms {
     private final Map<List<String>, List<String>> authorsByProgram = new LinkedHashMap<>();
     private final List<PublishedAnswer> published = new ArrayList<>();
 
+    /** By their texts. Each submission is asked several questions, and splitting it takes most of their time. */
+    private final Map<String, Program> programs = new HashMap<>();
+
     /** A published answer. {@code declarations} is empty if the answer is so short that anyone could write the same code. */
     private record PublishedAnswer(String name, List<List<String>> declarations, Set<List<String>> comments) {}
+
+    /** A text's tokens, the same with the names masked, and the sequences of words in its comments. */
+    private record Program(List<String> tokens, List<String> nameless, Set<List<String>> comments) {}
 
     private SamePrograms() {}
 
@@ -66,28 +73,40 @@ final class SamePrograms {
         return programs;
     }
 
+    private Program program(String text) {
+        return programs.computeIfAbsent(text, any -> {
+            List<String> parts = tokensWithComments(text).toList();
+            List<String> tokens = code(parts.stream());
+            List<String> words = parts.stream()
+                    .filter(SamePrograms::isComment)
+                    .flatMap(comment -> words(comment).stream())
+                    .toList();
+            return new Program(tokens, withoutNames(tokens), sequences(words, COMMENT_SEQUENCE_LENGTH));
+        });
+    }
+
     private void addProvidedText(String text) {
-        List<String> tokens = tokens(text);
-        providedSequences.addAll(sequences(tokens, QUOTED_SEQUENCE_LENGTH));
-        providedSequences.addAll(sequences(withoutNames(tokens), QUOTED_SEQUENCE_LENGTH));
-        providedSequences.addAll(sequences(tokens, 1));
+        Program program = program(text);
+        providedSequences.addAll(sequences(program.tokens, QUOTED_SEQUENCE_LENGTH));
+        providedSequences.addAll(sequences(program.nameless, QUOTED_SEQUENCE_LENGTH));
+        providedSequences.addAll(sequences(program.tokens, 1));
         providedSequences.addAll(sequences(words(text), COMMENT_SEQUENCE_LENGTH));
-        providedSequences.addAll(commentSequences(text));
+        providedSequences.addAll(program.comments);
     }
 
     private void addPublishedAnswer(String name, String answer) {
-        Set<List<String>> comments = commentSequences(answer);
+        Set<List<String>> comments = new HashSet<>(program(answer).comments);
         comments.removeIf(providedSequences::contains);
         published.add(new PublishedAnswer(
                 name,
-                distinctiveTokens(tokens(answer))
+                distinctiveTokens(program(answer))
                         .map(SamePrograms::declarations)
                         .orElse(List.of()),
                 comments));
     }
 
     public void add(String author, String submission) {
-        distinctiveTokens(tokens(submission))
+        distinctiveTokens(program(submission))
                 .ifPresent(tokens -> authorsByProgram
                         .computeIfAbsent(tokens, any -> new ArrayList<>())
                         .add(author));
@@ -95,21 +114,21 @@ final class SamePrograms {
 
     /** Returns the name of a published answer if the submission contains its whole code, or one of its comments. */
     Optional<String> publishedIn(String submission) {
-        List<String> tokens = tokens(submission);
-        Set<List<String>> code = new HashSet<>(declarations(tokens));
-        code.addAll(declarations(withoutNames(tokens)));
-        Set<List<String>> comments = commentSequences(submission);
+        Program program = program(submission);
+        Set<List<String>> code = new HashSet<>(declarations(program.tokens));
+        code.addAll(declarations(program.nameless));
         return Stream.concat(
                         published.stream()
                                 .filter(each -> !each.declarations.isEmpty() && code.containsAll(each.declarations)),
-                        published.stream().filter(each -> !Collections.disjoint(each.comments, comments)))
+                        published.stream().filter(each -> !Collections.disjoint(each.comments, program.comments)))
                 .map(PublishedAnswer::name)
                 .findFirst();
     }
 
     /** The tokens to compare: with identifiers masked for a long program, unchanged for a short one. Empty if a match could be chance. */
-    private Optional<List<String>> distinctiveTokens(List<String> tokens) {
-        List<String> nameless = withoutNames(tokens);
+    private Optional<List<String>> distinctiveTokens(Program program) {
+        List<String> tokens = program.tokens;
+        List<String> nameless = program.nameless;
         if (ownTokens(nameless) >= MIN_OWN_TOKENS) {
             return Optional.of(nameless);
         }
@@ -145,7 +164,7 @@ final class SamePrograms {
 
     /** Counts the tokens that do not come from the starter code or the lesson. */
     int ownTokens(String submission) {
-        return ownTokens(tokens(submission));
+        return ownTokens(program(submission).tokens);
     }
 
     private int ownTokens(List<String> tokens) {
@@ -177,15 +196,6 @@ final class SamePrograms {
             }
         }
         return declarations;
-    }
-
-    private static Set<List<String>> commentSequences(String text) {
-        return sequences(
-                tokensWithComments(text)
-                        .filter(SamePrograms::isComment)
-                        .flatMap(comment -> words(comment).stream())
-                        .toList(),
-                COMMENT_SEQUENCE_LENGTH);
     }
 
     private static List<String> words(String text) {
@@ -221,7 +231,11 @@ final class SamePrograms {
     }
 
     private static List<String> tokens(String text) {
-        return tokensWithComments(text)
+        return code(tokensWithComments(text));
+    }
+
+    private static List<String> code(Stream<String> tokensWithComments) {
+        return tokensWithComments
                 .filter(token -> !isComment(token) && !token.equals("final"))
                 .toList();
     }
@@ -230,7 +244,7 @@ final class SamePrograms {
         // A member that never occurs without a dot before it belongs to a library, so the learner cannot rename it.
         Set<String> renamableSymbols = IntStream.range(0, tokens.size())
                 .filter(at -> at == 0 || !tokens.get(at - 1).equals("."))
-                .filter(at -> SourceVersion.isName(tokens.get(at)))
+                .filter(at -> SourceVersion.isIdentifier(tokens.get(at)) && !SourceVersion.isKeyword(tokens.get(at)))
                 .mapToObj(at -> symbol(tokens, at))
                 .collect(Collectors.toSet());
         return IntStream.range(0, tokens.size())

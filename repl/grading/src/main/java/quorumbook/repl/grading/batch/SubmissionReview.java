@@ -3,7 +3,6 @@ package quorumbook.repl.grading.batch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,18 +17,15 @@ import quorumbook.labs.Lab;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.kit.Message;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.engine.advice.ProgramWarnings;
 import quorumbook.repl.file.AnswerNote;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.gradebook.ClassGrades;
 import quorumbook.repl.grading.report.SubmissionMark;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Adjustment;
 import quorumbook.repl.grading.rubric.Rubric;
 import quorumbook.repl.grading.rubric.Scored;
-import quorumbook.repl.grading.run.BareProgram;
 
 /**
  * Reviews the submitted texts for copies, use of the model answer, incomplete files, questionable points, and verdicts that differ from
@@ -40,10 +36,9 @@ final class SubmissionReview {
     private final GradeClass gradeClass;
     private final Map<String, List<String>> remarksByExercise = new ConcurrentHashMap<>();
 
-    // These three maps are keyed by the id of the attempt.
+    // These two maps are keyed by the id of the attempt.
     private final Map<String, List<VerdictReview>> verdictReviews = new LinkedHashMap<>();
     private final Map<String, Set<SubmissionMark>> marks = new ConcurrentHashMap<>();
-    private final Map<String, List<Sentence>> notes = new HashMap<>();
 
     SubmissionReview(ClassGrades grades, StoredAttempts attempts, Rubric rubric, GradeClass gradeClass)
             throws IOException {
@@ -57,8 +52,7 @@ final class SubmissionReview {
                 Map<AttemptResult, String> textsOfDistinctAttempts = new LinkedHashMap<>(texts);
                 Set<String> seen = new HashSet<>();
                 textsOfDistinctAttempts.keySet().removeIf(each -> !seen.add(each.attempt()));
-                textsOfDistinctAttempts.forEach((result, text) -> compareWithPrompt(result, text, attempts.content()));
-                findIncomplete(exercise, textsOfDistinctAttempts, attempts);
+                textsOfDistinctAttempts.forEach((result, text) -> reviewVerdict(result, text, attempts));
                 findSharedSeeds(exercise, texts.keySet());
                 findLeftOutCode(attempts.content().lab(exercise).orElseThrow(), texts);
                 textsByExercise.put(exercise, texts);
@@ -77,8 +71,12 @@ final class SubmissionReview {
         points.equalWorkWithUnequalPoints(texts).forEach(result -> mark(result, SubmissionMark.UNEQUAL_POINTS));
     }
 
-    private void compareWithPrompt(AttemptResult result, String text, CourseContent content) {
-        Stream.of(VerdictReview.ofDisagreement(result, text), VerdictReview.ofMissingSeed(result, text, content))
+    private void reviewVerdict(AttemptResult result, String text, StoredAttempts attempts) {
+        Stream.of(
+                        VerdictReview.ofNewerJava(result),
+                        VerdictReview.ofMissingSeed(result, text, attempts.content()),
+                        VerdictReview.ofBareProgram(result, text, attempts),
+                        VerdictReview.ofDisagreement(result, text))
                 .flatMap(Optional::stream)
                 .forEach(review -> {
                     mark(result, review.mark());
@@ -113,28 +111,6 @@ final class SubmissionReview {
 
     private List<String> remarks(LessonId exercise) {
         return remarksByExercise.computeIfAbsent(exercise.toString(), any -> new ArrayList<>());
-    }
-
-    private void findIncomplete(LessonId exercise, Map<AttemptResult, String> texts, StoredAttempts attempts) {
-        List<String> learners = new ArrayList<>();
-        texts.forEach((result, text) -> {
-            List<Sentence> missing = BareProgram.of(attempts.content(), exercise, text)
-                    .filter(any -> result.verdict() == Outcome.FAIL)
-                    .flatMap(bare -> attempts.history(result).map(history -> bare.missing(result, history)))
-                    .orElse(List.of());
-            if (!missing.isEmpty()) {
-                notes.computeIfAbsent(result.attempt(), any -> new ArrayList<>())
-                        .addAll(missing);
-                mark(result, SubmissionMark.INCOMPLETE);
-                learners.add(result.learner());
-            }
-        });
-        if (!learners.isEmpty()) {
-            remarks(exercise)
-                    .add(Message.of(
-                            "{0}: the work of {1} was not written by /submit, and lacks predictions or helpers. Ask for the file that /submit writes, which may earn more.",
-                            exercise, learners));
-        }
     }
 
     private void findLeftOutCode(Lab lab, Map<AttemptResult, String> texts) {
@@ -175,7 +151,7 @@ final class SubmissionReview {
         }
     }
 
-    void mark(AttemptResult result, SubmissionMark mark) {
+    private void mark(AttemptResult result, SubmissionMark mark) {
         marks.computeIfAbsent(result.attempt(), any -> EnumSet.noneOf(SubmissionMark.class))
                 .add(mark);
     }
@@ -187,9 +163,8 @@ final class SubmissionReview {
         return Stream.concat(
                         unmarkedReviews.values().stream()
                                 .flatMap(List::stream)
-                                .filter(each ->
-                                        exercises.contains(each.exercise()) && each.mark() != SubmissionMark.LOST_PASS)
-                                .map(VerdictReview::remark),
+                                .filter(each -> exercises.contains(each.exercise()) && !each.isQuestion())
+                                .map(VerdictReview::text),
                         exercises.stream().flatMap(id -> remarksByExercise.getOrDefault(id, List.of()).stream()))
                 .toList();
     }
@@ -204,21 +179,21 @@ final class SubmissionReview {
         if (!scored.is(Adjustment.Flag.OVERRIDDEN)) {
             for (VerdictReview review :
                     verdictReviews.getOrDefault(scored.result().attempt(), List.of())) {
-                adjustment = adjustment.with(review.note());
+                for (Sentence note : review.notes()) {
+                    adjustment = adjustment.with(note);
+                }
             }
         }
-        for (Sentence note : notes.getOrDefault(scored.result().attempt(), List.of())) {
-            adjustment = adjustment.with(note);
-        }
-        return scored.with(adjustment).openFor(questionsAboutLostPass(scored));
+
+        return scored.with(adjustment).openFor(questionsAboutVerdict(scored));
     }
 
-    /** The learner can edit the line that says so, so it gives no points. But it may show that our verdict is wrong. */
-    private List<Question> questionsAboutLostPass(Scored scored) {
+    /** One answer settles all doubts about a verdict, so only the first is asked. */
+    private List<Question> questionsAboutVerdict(Scored scored) {
         AttemptResult result = scored.result();
         return verdictReviews.getOrDefault(result.attempt(), List.of()).stream()
-                .filter(review -> review.mark() == SubmissionMark.LOST_PASS
-                        && (!scored.isMarked() || scored.is(Adjustment.Flag.CHANGED)))
+                .filter(review -> review.isQuestion() && (!scored.isMarked() || scored.is(Adjustment.Flag.CHANGED)))
+                .limit(1)
                 .flatMap(review -> gradeClass
                         .questions()
                         .ask(Question.about(
@@ -227,7 +202,7 @@ final class SubmissionReview {
                                 .of(result.learner())
                                 .basis(result.learner(), result.submitted())
                                 .choice("stands", Message.of("The grader's verdict stands."))
-                                .text(review.remark()))
+                                .text(review.text()))
                         .questions()
                         .stream())
                 .toList();

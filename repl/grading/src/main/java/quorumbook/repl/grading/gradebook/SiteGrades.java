@@ -91,8 +91,17 @@ public final class SiteGrades {
                         .isPresent();
     }
 
+    /** Whether a file for a site has had a grade in the column of these exercises. */
+    public synchronized boolean haveBeenExported(List<String> exercises) {
+        return exported.getOrDefault(key(exercises), Map.of()).values().stream().anyMatch(grades -> !grades.isEmpty());
+    }
+
+    private static String key(List<String> exercises) {
+        return String.join(" ", new TreeSet<>(exercises));
+    }
+
     private List<String> gradesOf(Total column, Entry entry) {
-        return exported.computeIfAbsent(String.join(" ", new TreeSet<>(column.exercises())), any -> new TreeMap<>())
+        return exported.computeIfAbsent(key(column.exercises()), any -> new TreeMap<>())
                 .computeIfAbsent(id(entry), any -> new ArrayList<>());
     }
 

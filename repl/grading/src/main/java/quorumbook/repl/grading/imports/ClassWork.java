@@ -77,6 +77,7 @@ public final class ClassWork {
             }
         }
         askAboutContradictions();
+        askAboutRemovedWork();
         checkResultsOfEarlierReleases();
         addUngradedWork();
     }
@@ -160,7 +161,29 @@ public final class ClassWork {
                                 each.exercise(),
                                 each.source().number(),
                                 why)))
-                .map(counts -> counts.is("no") ? each.with(Problem.MISSING) : each.with(counts.questions()))
+                .map(each::ifItCounts)
+                .orElse(each));
+    }
+
+    /** The teacher may have deleted the work on purpose, or may have emptied the folder for the next week. */
+    private void askAboutRemovedWork() {
+        Set<List<Object>> present = handIns.stream()
+                .filter(each -> !each.problem().equals(Optional.of(Problem.MISSING)))
+                .map(each -> List.<Object>of(each.source().number(), each.learnerAndExercise()))
+                .collect(Collectors.toSet());
+        Map<Integer, Optional<Import>> laterImports = imports().active().stream()
+                .collect(Collectors.toMap(Import::number, each -> imports().laterOfSameFolder(each, scopes.term())));
+        handIns.replaceAll(each -> laterImports
+                .getOrDefault(each.source().number(), Optional.empty())
+                .filter(later ->
+                        each.hasText() && !present.contains(List.of(later.number(), each.learnerAndExercise())))
+                .map(later -> askWhetherItCounts(
+                        "removed",
+                        each,
+                        Message.of(
+                                "{0} no longer has the work of {1} for {2}. Does it still count?",
+                                later.name(), keys.nameOf(each.learner()), each.exercise())))
+                .map(each::ifItCounts)
                 .orElse(each));
     }
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Identity;
@@ -60,6 +61,10 @@ public record HandIn(
                 upload,
                 source,
                 Stream.concat(doubts.stream(), moreDoubts.stream()).toList());
+    }
+
+    HandIn ifItCounts(Fact<String> counts) {
+        return counts.is("no") ? with(Problem.MISSING) : with(counts.questions());
     }
 
     /** Sort keys among the versions of the same answer, one for each possible time. Canvas has no times, but numbers files as they arrive. */

@@ -250,12 +250,21 @@ public final class Imports {
     }
 
     private boolean hasAllWorkOf(Import earlier, Import later, Term term) {
-        return isOfSameFolder(earlier, later, term)
-                && learnersWithWorkOnlyIn(earlier, later, term).isEmpty();
+        if (!isOfSameFolder(earlier, later, term)) {
+            return false;
+        }
+        Map<String, Submitted> present =
+                uploads(later).stream().collect(Collectors.toMap(Submitted::key, each -> each));
+        List<String> named = earlier.scope().exercisesIn(term);
+        Predicate<String> counts = exercise -> named.isEmpty() || named.contains(exercise);
+        return uploads(earlier).stream().allMatch(old -> {
+            Submitted now = present.get(old.key());
+            return now != null && old.texts().keySet().stream().filter(counts).allMatch(now.texts()::containsKey);
+        });
     }
 
     /** Whether the later import was read from the same paths, or from a class that has moved, for at least the same exercises. */
-    public boolean isOfSameFolder(Import earlier, Import later, Term term) {
+    private boolean isOfSameFolder(Import earlier, Import later, Term term) {
         List<String> exercises = later.scope().exercisesIn(term);
         boolean hasAllExercises = exercises.isEmpty()
                 || (!earlier.scope().exercises().isEmpty()
@@ -264,23 +273,12 @@ public final class Imports {
         return (earlier.paths().equals(later.paths()) || hasMoved) && hasAllExercises;
     }
 
-    /**
-     * The learners of the earlier import whom the later import lacks, or for whom it lacks an answer. Their earlier work still counts,
-     * because a folder may be reused.
-     */
-    public List<String> learnersWithWorkOnlyIn(Import earlier, Import later, Term term) {
-        Map<String, Submitted> present =
-                uploads(later).stream().collect(Collectors.toMap(Submitted::key, each -> each));
-        List<String> named = earlier.scope().exercisesIn(term);
-        Predicate<String> counts = exercise -> named.isEmpty() || named.contains(exercise);
-        return uploads(earlier).stream()
-                .filter(old -> {
-                    Submitted now = present.get(old.key());
-                    return now == null
-                            || !old.texts().keySet().stream().filter(counts).allMatch(now.texts()::containsKey);
-                })
-                .map(Submitted::key)
-                .toList();
+    /** The import that has read the same folder last, if that is a later one. */
+    Optional<Import> laterOfSameFolder(Import earlier, Term term) {
+        return active(Kind.FOLDER).stream()
+                .filter(each -> earlier.kind() == Kind.FOLDER && isOfSameFolder(earlier, each, term))
+                .reduce((older, newer) -> newer)
+                .filter(each -> all.indexOf(each) > all.indexOf(earlier));
     }
 
     /** Saves the changes. The list of imports is written after the files that it refers to, so a crash leaves the imports as they were. */

@@ -51,7 +51,7 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
                 continue;
             }
             AttemptResult result = each.result();
-            String why = UntrustedText.cut(withTemplate(each.whyOpen()));
+            String why = UntrustedText.cut(texts.withTemplate(result, each.whyOpen()));
             String reason = result.again() ? Texts.of("{0} (second run)", why) : why;
             OpenCase open = cases.computeIfAbsent(
                     List.of(result.learner(), reason),
@@ -175,10 +175,6 @@ public record ClassPage(Gradebook gradebook, ResultTexts texts, Optional<ServedR
                 : Texts.of(
                         "{0} Judged from {1} to {2}.",
                         counts, TIME.format(times.get(0)), TIME.format(times.get(times.size() - 1)));
-    }
-
-    public String withTemplate(String stored) {
-        return texts.withTemplate(stored);
     }
 
     /** The learner's name, followed by an id or their key if another learner has the same name. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.repl.grading.result.AttemptResult;
-import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.grading.store.Progress;
 import quorumbook.repl.grading.store.WriteFailures;
@@ -77,14 +76,7 @@ public final class ReportPages {
                 List.of(heading, learnerResults),
                 file -> {
                     String version = PageVersion.of(heading, learnerResults);
-                    if (PageVersion.hasVersion(file, version)) {
-                        // The page is current, but its receipts are still read, because the class's page quotes their
-                        // texts.
-                        learnerResults.stream()
-                                .map(Scored::result)
-                                .filter(each -> each.verdict() != Outcome.PASS)
-                                .forEach(texts::read);
-                    } else {
+                    if (!PageVersion.hasVersion(file, version)) {
                         AtomicFiles.write(
                                 file,
                                 PageVersion.insertIntoHead(

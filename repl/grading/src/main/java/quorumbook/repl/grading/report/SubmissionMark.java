@@ -15,10 +15,11 @@ public enum SubmissionMark {
     NO_DRAW(
             "other values",
             "it lacks the first line that /submit writes, and was judged with other names and values than the learner saw"),
+    NEWER_JAVA("newer Java", "it has failed, and uses newer Java than the grader allows"),
     UNEQUAL_POINTS("unequal points", "another learner has the same work, but got different points"),
     NOT_COMPILED("compile error", "the program is written, but the grader cannot compile or call a part of it"),
     LEFT_OUT("code left out", "the check has not run code that changes a variable of the program"),
-    OTHER_UPLOAD("other upload", "it arrived only in another assignment's upload, where it does not count"),
+
     ONE_CAUSE("one cause", "its checks all fail for the same reason, so one slip may have cost them all"),
     FEW_POINTS("few points", "it has the learner's own work, but earned less than a third of the points");
 
@@ -41,15 +42,8 @@ public enum SubmissionMark {
     /** Whether a teacher who reads the submission may well change its points. */
     public boolean callsForReview() {
         return switch (this) {
-            case LOST_PASS,
-                    OTHER_VERDICT,
-                    UNEQUAL_POINTS,
-                    NOT_COMPILED,
-                    LEFT_OUT,
-                    OTHER_UPLOAD,
-                    ONE_CAUSE,
-                    FEW_POINTS -> true;
-            case SAME_AS_ANOTHER, PUBLISHED, ANSWER_OPENED, INCOMPLETE, NO_DRAW -> false;
+            case LOST_PASS, OTHER_VERDICT, UNEQUAL_POINTS, NOT_COMPILED, LEFT_OUT, ONE_CAUSE, FEW_POINTS -> true;
+            case SAME_AS_ANOTHER, PUBLISHED, ANSWER_OPENED, INCOMPLETE, NO_DRAW, NEWER_JAVA -> false;
         };
     }
 }

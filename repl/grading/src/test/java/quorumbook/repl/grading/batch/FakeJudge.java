@@ -16,8 +16,9 @@ import quorumbook.repl.grading.run.ReceiptResultStore;
 import quorumbook.repl.grading.run.Results;
 import quorumbook.repl.grading.run.StageTimes;
 import quorumbook.repl.grading.store.RunRecord;
+import quorumbook.repl.runtime.JavaLevelNotes;
 
-/** In place of a trial, a submission "// N" passes N of five checks. */
+/** In place of a trial, a submission "// N" passes N of five checks. A line that is a note on newer Java becomes its result's note. */
 public record FakeJudge(ReceiptResultStore resultStore) implements GradeRun.Judge {
     @Override
     public Results prepare() {
@@ -41,6 +42,7 @@ public record FakeJudge(ReceiptResultStore resultStore) implements GradeRun.Judg
             int passes = Integer.parseInt(ServedClass.find("// (\\d)", task.text()));
             IntStream.range(0, passes).forEach(check -> result.pass("check-" + check));
             IntStream.range(passes, 5).forEach(check -> result.fail("check-" + check, "yes", "no"));
+            task.text().lines().filter(JavaLevelNotes::isJavaLevelNote).forEach(result::limit);
             all.add(result.done());
             resultStore.storeRecord(task, RunRecord.withoutEvidence(result.done()));
         }

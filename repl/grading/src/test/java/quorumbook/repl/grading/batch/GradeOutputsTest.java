@@ -322,7 +322,7 @@ class GradeOutputsTest {
         try {
             GradeRun.Finished finished = GradeRun.read(
                             request,
-                            new Questions.Given(Map.of(), Map.of("column", "new")),
+                            new Questions.Given(Map.of(), Map.of("column", "new", "verdict", "stands")),
                             new NoClasses(),
                             new SilentListener())
                     .grade(new FakeJudge(ledger), List.of())

@@ -121,15 +121,15 @@ class ImportsTest extends WeeklyClass {
     void workInAnEarlierOrLaterUploadIsNamedAndShownWithItsVerdict() throws Exception {
         grade(download("submissions", "ana_101_0_sync.jsh=4 ahead"), "tree");
         grade(download("submissions (1)", "cy_103_8_tree.jsh=3 joined late", "cy_103_9_acl.jsh=5"), "acl");
-        assertThat(notices()).contains("where it does not count: cy (zookeeper/tree).");
+        assertThat(questions()).contains("misplaced/tree/cy_103");
         assertThat(served.screen("zookeeper/tree", "cy_103"))
                 .contains("joined late", "from submissions (1)", "would earn 6/10", "check 4");
 
         grade(download("submissions (2)", "ben_102_10_sync.jsh=5"), "sync");
 
-        assertThat(points("sync")).contains("ana 0");
-        assertThat(notices()).contains("where it does not count: ana (zookeeper/sync).");
-        assertThat(served.get("")).containsSubsequence("Submissions to read", "other upload", "<table");
+        assertThat(points("sync")).contains("ana open");
+        assertThat(questions()).contains("misplaced/sync/ana_101");
+        assertThat(served.get("")).containsSubsequence("misplaced/sync", "<table");
     }
 
     @Test
@@ -146,16 +146,19 @@ class ImportsTest extends WeeklyClass {
     }
 
     @Test
-    void workThatHasLeftAFolderCountsUntilItsImportIsWithdrawn() throws Exception {
+    void workThatHasLeftAFolderIsAQuestion() throws Exception {
         takeUndatedWorkAsPunctual();
         served.formats = List.of();
-        Path inbox = download("inbox", "ana/tree.jsh=5", "docs/tree.jsh=1");
+        Path inbox = download("inbox", "ana/tree.jsh=5", "cy/tree.jsh=3", "docs/tree.jsh=1");
         grade(inbox, "tree");
+        Folders.delete(inbox.resolve("cy"));
         Folders.delete(inbox.resolve("docs"));
 
         grade(download("inbox", "ben/tree.jsh=4"), "tree");
-        assertThat(points("tree")).containsExactly("ana 10", "ben 8", "docs 2");
-        assertThat(notices()).contains("inbox no longer has all work of docs", "--withdraw 1");
+        assertThat(points("tree")).containsExactly("ana 10", "ben 8", "cy open", "docs open");
+
+        answer("removed/tree/cy=yes", "removed/tree/docs=no");
+        assertThat(points("tree")).containsExactly("ana 10", "ben 8", "cy 6", "docs 0");
 
         served.withdrawn = List.of(1);
         gradeWithoutDownload();

@@ -52,8 +52,8 @@ final class ServedClass implements GradeOptions, AutoCloseable {
     Instant now = Instant.parse("2026-03-20T00:00:00Z");
     /** For the next run only, as on a command line. */
     final Map<String, String> answers = new HashMap<>();
-    /** Most tests have no export from Canvas, which would say what its assignments are. */
-    final Map<String, String> standingAnswers = new HashMap<>(Map.of("column", "new"));
+    /** Most tests have no export from Canvas, which would say what its assignments are, and their texts lack a first line. */
+    final Map<String, String> standingAnswers = new HashMap<>(Map.of("column", "new", "verdict", "stands"));
 
     boolean acceptsChanges;
     boolean isOneSubmissionPerPath;

@@ -232,7 +232,7 @@ final class TermWithSlips {
     private Teacher open(String name) throws IOException {
         ServedClass served = new ServedClass(folder.resolve(name));
         served.formats = List.of(site == MadeUpSite.MOODLE ? "moodle" : "canvas");
-        served.standingAnswers.clear();
+        served.standingAnswers.remove("column");
         TermFolder files = new TermFolder(ledger, site, served);
         files.misspelled.addAll(misspelledExtensions);
         files.writeRules();

@@ -81,7 +81,7 @@ final class TrueAnswers {
                         .orElseThrow()
                         .toString();
             case "mark" -> "keep";
-            case "upload" -> "ignore";
+            case "upload", "misplaced" -> "ignore";
             default -> throw new AssertionError("This term has no reason to ask: " + question.text());
         };
     }

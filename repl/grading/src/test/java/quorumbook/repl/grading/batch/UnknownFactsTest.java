@@ -278,6 +278,52 @@ class UnknownFactsTest extends WeeklyClass {
         assertThat(served.out.resolve("moodle/acl-worksheet.csv")).doesNotExist();
     }
 
+    @Test
+    void workInAnotherWeeksUploadIsAQuestion() throws Exception {
+        grade(download("first", "ana_101_1_tree.jsh=5", "ben_102_2_tree.jsh=5", "ben_102_3_acl.jsh=5"), "tree");
+        grade(download("second", "ana_101_4_acl.jsh=4"), "acl");
+        assertThat(points("acl")).containsExactly("ana 8", "ben open");
+
+        answer("misplaced/acl=ignore");
+        assertThat(points("acl")).containsExactly("ana 8", "ben 0");
+    }
+
+    @Test
+    void aFailedFileWithoutItsFirstLineIsAQuestion() throws Exception {
+        served.standingAnswers.remove("verdict");
+        Path download = download("first", "ana_101_1_tree.jsh=5", "ben_102_2_tree.jsh=3");
+        Files.writeString(download.resolve("cy_103_3_tree.jsh"), "// zookeeper/tree, answered for draw 1\n// 3");
+        grade(download, "tree");
+        assertThat(points("tree")).containsExactly("ana 10", "ben open", "cy 6");
+
+        answer("verdict/tree=stands");
+        assertThat(points("tree")).containsExactly("ana 10", "ben 6", "cy 6");
+    }
+
+    @Test
+    void aFailureWithNewerJavaIsAQuestion() throws Exception {
+        served.standingAnswers.remove("verdict");
+        String rest = "\n// zookeeper/tree, answered for draw 1\nlimit: java (line 1 needs Java 21)";
+        grade(download("first", "ana_101_1_tree.jsh=5" + rest, "ben_102_2_tree.jsh=3" + rest), "tree");
+
+        assertThat(points("tree")).containsExactly("ana 10", "ben open");
+        assertThat(exported("remarks.txt")).contains("uses newer Java");
+    }
+
+    @Test
+    void gradesThatWentOutForTheWrongWeekAreNamedUntilThatWeekIsGraded() throws Exception {
+        Files.writeString(served.roster, CANVAS_EXPORT);
+        served.formats = List.of("canvas");
+        Path download = download("first", "ana_101_1_tree.jsh=5");
+        grade(download, "acl");
+
+        grade(download, "tree");
+        assertThat(notices()).contains("An earlier file had grades for week-2");
+
+        grade(download("second", "ana_101_2_acl.jsh=5"), "acl");
+        assertThat(notices()).doesNotContain("An earlier file");
+    }
+
     /** Writes Moodle's worksheet with Ana's status, grade, maximum and time. */
     private void worksheet(String saved, String cells) throws IOException {
         served.formats = List.of("moodle");

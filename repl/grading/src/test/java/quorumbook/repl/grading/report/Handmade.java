@@ -114,7 +114,7 @@ public final class Handmade {
         return this;
     }
 
-    Handmade limit(String words) {
+    public Handmade limit(String words) {
         limits.add(words);
         return this;
     }
