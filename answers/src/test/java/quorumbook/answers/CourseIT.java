@@ -36,7 +36,16 @@ class CourseIT {
                 Files.readString(folder.resolve("my course/answers/shop/opening/answer.jsh")));
         AtomicFiles.write(folder.resolve("class/ben/shop/opening.jsh"), "zk set $shop open\n");
         String[] grade = {
-            "grade", "class", "--course", "my course", "--exercise", "opening", "--trust", "--format", "csv"
+            "grade",
+            "class",
+            "--course",
+            "my course",
+            "--exercise",
+            "opening",
+            "--trust",
+            "--format",
+            "csv",
+            "--answer=verdict=stands"
         };
         run(0, grade);
         assertThat(receipts())

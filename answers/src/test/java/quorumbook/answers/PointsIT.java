@@ -197,6 +197,7 @@ class PointsIT {
                 "grade",
                 "class",
                 "--trust",
+                "--answer=verdict=stands",
                 "--seed",
                 Long.toString(SEED),
                 "--jobs",

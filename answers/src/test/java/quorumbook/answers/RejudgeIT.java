@@ -45,7 +45,8 @@ class RejudgeIT {
     }
 
     private String grade(String... options) throws Exception {
-        Stream<String> usual = Stream.of("grade", "class", "--trust", "--exercise=sync", "--format=csv");
+        Stream<String> usual =
+                Stream.of("grade", "class", "--trust", "--exercise=sync", "--format=csv", "--answer=verdict=stands");
         return CommandProcess.run(
                 folder, 0, Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
     }

@@ -44,15 +44,17 @@ class ReleasedDownloadsTest extends Listening {
                 .as(said())
                 .isZero();
 
-        assertThat(grade(path("week2"))).as(said()).isZero();
+        assertThat(grade(path("week2"))).as(said()).isEqualTo(2);
+        assertThat(said())
+                .contains("The work of Lu, Cy for zookeeper/tree arrived only in another assignment's upload.");
+        assertThat(grade(path("week2"), "--answer=misplaced=ignore")).as(said()).isZero();
 
         assertThat(folder.resolve(GRADEBOOK))
                 .content()
                 .contains("ana,A,9.00,10.00", "ben,A,5.00,7.50")
                 .doesNotContain("cy,A,10");
-        assertThat(said())
-                .contains("where it does not count: Lu, Cy (zookeeper/tree).")
-                .doesNotContain("differ from the last run");
+        assertThat(said()).doesNotContain("differ from the last run");
+
         assertUnchanged("grades/overrides.csv");
     }
 

@@ -91,7 +91,7 @@ class GradeIT {
 
     private byte[] table(List<Path> learners, String jobs) throws Exception {
         Path out = folder.resolve("graded by " + jobs);
-        List<String> arguments = new ArrayList<>(List.of("grade", "--trust"));
+        List<String> arguments = new ArrayList<>(List.of("grade", "--trust", "--answer", "verdict=stands"));
         learners.forEach(learner -> arguments.add(learner.toString()));
         arguments.addAll(List.of("--jobs", jobs, "--seed", "7", "--exercise", EXERCISES, "--out", out.toString()));
         GradeProcess grading = GradeProcess.start(folder, arguments.toArray(String[]::new));
@@ -271,7 +271,8 @@ class GradeIT {
     @Tag("ci")
     void judgesAReceiptAgain() throws Exception {
         learner("ben", "tree/wrong/value-cut-at-its-blank");
-        assertThat(grade().exitCode()).isZero();
+        // The file lacks the first line of /submit, so its failure is a question.
+        assertThat(grade().exitCode()).isEqualTo(2);
         String receipt = receipts().values().iterator().next();
 
         GradeProcess replay = GradeProcess.start(folder, "replay", receipt);

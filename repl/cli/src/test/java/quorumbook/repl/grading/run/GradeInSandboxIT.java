@@ -44,6 +44,7 @@ class GradeInSandboxIT {
                 handedIn().toString(),
                 "--exercise",
                 "tree",
+                "--answer=verdict=stands",
                 "--jobs",
                 "2",
                 "--out",

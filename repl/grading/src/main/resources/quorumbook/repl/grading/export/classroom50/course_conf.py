@@ -13,4 +13,5 @@ repository=""
 deadline=720
 
 # More options for `./quorumbook grade`, such as ["--time", "120"]. A rubric.yaml beside this file needs none.
-options=[]
+# A learner sees why a file has failed, and can submit again. Without verdict=stands, failed work that /submit has not written gets no score.
+options=["--answer", "verdict=stands"]

@@ -11,4 +11,5 @@ course_repository=""
 deadline=1500
 
 # More options for `./quorumbook grade`, such as --time SECONDS. A rubric.yaml beside this file needs none.
-options=""
+# A learner sees why a file has failed, and can submit again. Without verdict=stands, failed work that /submit has not written gets no score.
+options="--answer verdict=stands"

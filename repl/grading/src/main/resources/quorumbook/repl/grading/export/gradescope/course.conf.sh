@@ -13,4 +13,5 @@ package=""
 deadline=540
 
 # More options for `./quorumbook grade`. Gradescope's container cannot start containers: see "The sandbox" in README.md.
-options="--sandbox chroot --runtime processes"
+# A learner sees why a file has failed, and can submit again. Without verdict=stands, failed work that /submit has not written gets no score.
+options="--sandbox chroot --runtime processes --answer verdict=stands"
