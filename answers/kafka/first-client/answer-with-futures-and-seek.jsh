@@ -12,9 +12,11 @@ void sendAll(String topic, Map<String, String> records) throws Exception {
 
 List<String> readAll(String topic, String group, int count) {
     Map<String, Object> settings = Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers());
-    var partitions = List.of(new TopicPartition(topic, 0));
     var values = new LinkedList<String>();
     try (var reader = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        var partitions = reader.partitionsFor(topic).stream()
+                .map(each -> new TopicPartition(topic, each.partition()))
+                .toList();
         reader.assign(partitions);
         reader.seekToBeginning(partitions);
         while (values.size() < count) {

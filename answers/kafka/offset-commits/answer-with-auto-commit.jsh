@@ -13,7 +13,9 @@ void atLeastOnce(String topic, String group) throws Exception {
 
 void atMostOnce(String topic, String group) throws Exception {
     try (var reader = consumer(group, Map.of("enable.auto.commit", "false", "max.poll.records", "1"))) {
-        reader.assign(List.of(new TopicPartition(topic, 0)));
+        reader.assign(reader.partitionsFor(topic).stream()
+                .map(each -> new TopicPartition(topic, each.partition()))
+                .toList());
         while (true) {
             var batch = reader.poll(Duration.ofMillis(500));
             if (!batch.isEmpty()) {

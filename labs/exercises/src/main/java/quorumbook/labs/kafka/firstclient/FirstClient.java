@@ -46,7 +46,11 @@ public final class FirstClient extends Exercise {
                         ALL_READ.holdsWhen(
                                         "the network is slow after the first records", ReadAllScenarios::withASlowFetch)
                                 .startedEarly()
+                                .addedLater(),
+                        ALL_READ.holdsWhen("the records are in two partitions", ReadAllScenarios::twoPartitions)
+                                .startedEarly()
                                 .addedLater())
+                .onFailure(ReadAllScenarios.BOTH_PARTITIONS, "readAll did not finish on a topic with two partitions.")
                 .onFailure(TwoPartitionsScenario.ALL_STORED, "sendAll returned before the broker had all the records.")
                 .onFailure(ReadAllScenarios.KEEPS_POLLING, "readAll returned fewer values than the topic has.")
                 .onFailure(

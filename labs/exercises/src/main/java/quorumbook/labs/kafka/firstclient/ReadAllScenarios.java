@@ -18,13 +18,14 @@ import quorumbook.labs.kit.Worker;
 /** The scenarios for {@code readAll}, each on a topic that the trial has filled. An instance represents one call. */
 final class ReadAllScenarios {
     static final String KEEPS_POLLING = "readAll polls until it has all {0} values";
+    static final String BOTH_PARTITIONS = "readAll returns the {1} values of both partitions";
 
     /** More than the default of max.poll.records, so one poll cannot return them all. */
     private static final int MANY_RECORDS = 600;
 
     private static final int FEW_RECORDS = 7;
     private static final Duration WAIT_BEFORE_LATE_VALUES = Duration.ofSeconds(4);
-    private static final Duration SLOW_REPLY = Duration.ofMillis(5500);
+    private static final Duration SLOW_REPLY = Duration.ofSeconds(7);
 
     private final Case run;
     private final String topic;
@@ -95,10 +96,27 @@ final class ReadAllScenarios {
         third.expectAllValuesAgain();
     }
 
+    /** Writes no late values: they would rescue a program that waits for the offset {@code count - 1}, which neither partition has. */
+    static void twoPartitions(Case run) throws Exception {
+        String topic = Topics.fresh(run, "two", 2);
+        List<String> values = values("order" + run.random().nextInt(1000), FEW_RECORDS);
+        Topics.append(run.bench(), topic, 2, values);
+        ReadAllScenarios reading =
+                new ReadAllScenarios(run, topic, values, run.worker("consumer").prepare(), topic + "-readers");
+        run.step("both partitions have records, and the offsets of each begin at 0", reading::start);
+        run.await(
+                Worker.CALL_TIMEOUT,
+                reading::hasEnded,
+                Boolean::booleanValue,
+                BOTH_PARTITIONS,
+                "it is still waiting, although the topic has no more records",
+                values.size());
+        reading.expectAllValues();
+    }
+
     static void afterASlowJoin(Case run) throws Exception {
         ReadAllScenarios reading = onFilledTopic(run, FEW_RECORDS);
-        run.step(
-                "the broker does not answer for 5.5 s, so the first polls are empty", reading::startWhileTrafficIsHeld);
+        run.step("the broker does not answer for 7 s, so the first polls are empty", reading::startWhileTrafficIsHeld);
         reading.expectAllValuesOrException();
     }
 
@@ -111,7 +129,7 @@ final class ReadAllScenarios {
         Topics.append(run.bench(), topic, 1, values.subList(FEW_RECORDS / 2, FEW_RECORDS));
         ReadAllScenarios reading =
                 new ReadAllScenarios(run, topic, values, run.worker("consumer").prepare(), topic + "-readers");
-        run.step("after the first records, the broker does not answer for 5.5 s", reading::startAndHoldSecondFetch);
+        run.step("after the first records, the broker does not answer for 7 s", reading::startAndHoldSecondFetch);
         reading.expectAllValuesOrException();
     }
 

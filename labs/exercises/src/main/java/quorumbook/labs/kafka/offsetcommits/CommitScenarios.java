@@ -25,6 +25,12 @@ final class CommitScenarios {
 
     private static final int RECORDS = 17;
 
+    /** The partitions differ in length, so that one offset cannot be right for both. The last two values are written after the crash. */
+    private static final List<String> VALUES_IN_TWO_PARTITIONS =
+            List.of("order-p0-0", "order-p1-0", "order-p0-1", "order-p1-1", "order-p0-2", "order-p0-3", "order-p1-2");
+
+    private static final List<Long> ENDS_OF_TWO_PARTITIONS = List.of(3L, 2L);
+
     /** Longer than the default of auto.commit.interval.ms. */
     private static final Duration SLOW_RECORD = Duration.ofSeconds(6);
 
@@ -39,35 +45,56 @@ final class CommitScenarios {
     private final Worker firstConsumer;
     private final Call consume;
 
-    /** The records' values, each ending with its offset. The last record is written after the crash. */
+    /** The records' values, each ending with its offset. The last record of each partition is written after the crash. */
     private final List<String> values;
+
+    private final int partitions;
+    private final int recordsBeforeCrash;
+
+    /** On two partitions this is all records, so that one batch has records of both. */
+    private final int firstBatch;
 
     private volatile boolean crashed;
 
     CommitScenarios(Case run, String method) throws Exception {
+        this(run, method, 1, valuesInOnePartition(run));
+    }
+
+    private CommitScenarios(Case run, String method, int partitions, List<String> values) throws Exception {
         this.run = run;
-        this.topic = Topics.fresh(run, "case", 1);
+        this.topic = Topics.fresh(run, "case", partitions);
         this.group = new WorkerGroup(run, topic);
         this.firstConsumer = group.member("consumer 1");
         this.consume = Call.of(method, topic, group.id());
+        this.values = values;
+        this.partitions = partitions;
+        this.recordsBeforeCrash = values.size() - partitions;
+        this.firstBatch = partitions == 1 ? FIRST_BATCH : recordsBeforeCrash;
+    }
+
+    static CommitScenarios onTwoPartitions(Case run, String method) throws Exception {
+        return new CommitScenarios(run, method, 2, VALUES_IN_TWO_PARTITIONS);
+    }
+
+    private static List<String> valuesInOnePartition(Case run) {
         String prefix = "order" + (10 + run.random().nextInt(90));
-        this.values = IntStream.rangeClosed(0, RECORDS)
+        return IntStream.rangeClosed(0, RECORDS)
                 .mapToObj(offset -> prefix + "-" + offset)
                 .toList();
     }
 
     CommitScenarios process() throws Exception {
         start();
-        append(FIRST_BATCH, RECORDS);
-        group.awaitProcessed(values.subList(0, RECORDS), () -> crashed);
+        append(firstBatch, recordsBeforeCrash);
+        group.awaitProcessed(values.subList(0, recordsBeforeCrash), () -> crashed);
         run.stopDisturbing();
         return this;
     }
 
     private void start() throws Exception {
-        append(0, FIRST_BATCH);
+        append(0, firstBatch);
         firstConsumer.start(consume);
-        group.awaitProcessed(values.subList(0, FIRST_BATCH), () -> crashed);
+        group.awaitProcessed(values.subList(0, firstBatch), () -> crashed);
     }
 
     CommitScenarios crashAnywhere() throws Exception {
@@ -93,7 +120,7 @@ final class CommitScenarios {
         Predicate<Report> isRecord = report -> report.what().equals(PROCESSED);
         start();
         firstConsumer.holdAt(isRecord);
-        append(FIRST_BATCH, RECORDS);
+        append(firstBatch, recordsBeforeCrash);
         awaitHeldAtRecord();
         run.step(
                 "this report takes {0} s",
@@ -125,20 +152,27 @@ final class CommitScenarios {
         crashed = true;
     }
 
-    /** When the new record is processed, the successor has already repeated every record that it is going to repeat. */
+    /** When the new records are processed, the successor has already repeated every record that it is going to repeat. */
     private CommitScenarios startSuccessor() throws Exception {
         if (crashed) {
-            append(RECORDS, RECORDS + 1);
+            List<String> newValues = values.subList(recordsBeforeCrash, values.size());
+            append(recordsBeforeCrash, values.size());
             run.step(
                     "consumer 2 starts; the committed offset is {0}",
                     () -> group.member("consumer 2").start(consume), committedOffset());
-            group.awaitProcessed(List.of(values.get(RECORDS)));
+            group.awaitProcessed(newValues);
         }
         return this;
     }
 
     CommitScenarios expectNextOffsetCommitted() throws Exception {
         group.await("the committed offset", Integer.toString(RECORDS), COMMIT_TIMEOUT, this::committedOffset);
+        return this;
+    }
+
+    /** After a crash, the offsets depend on the successor, whose commits the cases without a crash already judge. */
+    CommitScenarios expectBothPartitionsCommitted() throws Exception {
+        group.awaitCommitted(topic, ENDS_OF_TWO_PARTITIONS, COMMIT_TIMEOUT, () -> crashed);
         return this;
     }
 
@@ -155,7 +189,7 @@ final class CommitScenarios {
     void expectNoneLost() throws Exception {
         run.await(
                 Duration.ofSeconds(2),
-                () -> values.subList(0, RECORDS).stream()
+                () -> values.subList(0, recordsBeforeCrash).stream()
                         .filter(value -> !group.hasProcessed(List.of(value)))
                         .toList(),
                 List::isEmpty,
@@ -173,10 +207,13 @@ final class CommitScenarios {
     }
 
     private void append(int from, int to) throws Exception {
-        Topics.append(run.bench(), topic, 1, values.subList(from, to));
+        Topics.append(run.bench(), topic, partitions, values.subList(from, to));
     }
 
     private String committedOffset() throws Exception {
+        if (partitions > 1) {
+            return WorkerGroup.byPartition(group.committed(topic, partitions));
+        }
         OptionalLong offset = group.state().committed(new TopicPartition(topic, 0));
         return offset.isPresent() ? Long.toString(offset.getAsLong()) : Message.of("none");
     }

@@ -80,7 +80,30 @@ public final class OffsetCommits extends Exercise {
                                 .holdsWhen(
                                         "atMostOnce crashes",
                                         run -> atMostOnce(run).crashAnywhere().expectNoneRepeated())
-                                .budget(12))
+                                .budget(12),
+                        COMMITTED
+                                .holdsWhen(
+                                        "atLeastOnce reads two partitions",
+                                        run -> CommitScenarios.onTwoPartitions(run, "atLeastOnce")
+                                                .process()
+                                                .expectBothPartitionsCommitted())
+                                .startedEarly()
+                                .addedLater(),
+                        NONE_LOST
+                                .holdsWhen(
+                                        "atLeastOnce crashes on two partitions",
+                                        OffsetCommits::atLeastOnceOnTwoPartitions)
+                                .budget(4)
+                                .addedLater(),
+                        NONE_REPEATED
+                                .holdsWhen(
+                                        "atMostOnce reads two partitions",
+                                        run -> CommitScenarios.onTwoPartitions(run, "atMostOnce")
+                                                .crashAnywhere()
+                                                .expectBothPartitionsCommitted()
+                                                .expectNoneRepeated())
+                                .budget(4)
+                                .addedLater())
                 .extended(KafkaFaults.searches(
                         run -> new ReportingGroup(
                                 run,
@@ -114,6 +137,13 @@ public final class OffsetCommits extends Exercise {
                         Causes.COMMIT_PAST_UNFINISHED, "Your code committed past a record that it had not processed.")
                 .onFailure(
                         Causes.IGNORED_COMMIT_FAILURE, "Your code processed records although their commit had failed.");
+    }
+
+    /** A program that overlooks a partition has already failed {@link #COMMITTED}, and is not charged for that twice. */
+    private static void atLeastOnceOnTwoPartitions(Case run) throws Exception {
+        if (!run.hasFailed(COMMITTED)) {
+            CommitScenarios.onTwoPartitions(run, "atLeastOnce").crashAnywhere().expectNoneLost();
+        }
     }
 
     private static CommitScenarios atLeastOnce(Case run) throws Exception {

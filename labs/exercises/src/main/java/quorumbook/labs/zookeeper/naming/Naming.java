@@ -49,7 +49,11 @@ public final class Naming extends Exercise {
                                 .holdsWhen("instances crash", Naming::crashDuringLookup, Naming::restart)
                                 .alsoTests(UNIQUE),
                         ONE_ENTRY.holdsWhen("a reply is lost", run -> registerDespiteLoss(run, lostReply())),
-                        REGISTERED.holdsWhen("a request is lost", run -> registerDespiteLoss(run, lostRequest())))
+                        REGISTERED.holdsWhen("a request is lost", run -> registerDespiteLoss(run, lostRequest())),
+                        REGISTERED
+                                .holdsWhen("a restarted instance is still listed", Naming::restartWhileListed)
+                                .budget(4)
+                                .addedLater())
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
     }
 
@@ -141,6 +145,24 @@ public final class Naming extends Exercise {
         run.stopDisturbing();
         directory.expectOneEntryEach();
         expectListed(run, directory);
+    }
+
+    /** A program that recognizes its znode by the address takes the znode of the old session for its own. */
+    private static void restartWhileListed(Case run) throws Exception {
+        Directory directory = new Directory(run);
+        Worker old = directory.register(directory.newInstance());
+        run.step("instance 1 is killed, and instance 2 starts at the same address", old::kill);
+        Worker restarted = directory.newInstanceAtAddressOf(old);
+        run.disturb(restarted, lostRequest().on(RequestKind.WRITE));
+        restarted.start(directory.registration(restarted));
+        // A program may wait until the old znode has gone.
+        run.bench()
+                .patience()
+                .holds(Worker.REACTION_TIMEOUT, () -> restarted.end().isPresent());
+        run.step("only now does the session of instance 1 end", old::expireSessions);
+        directory.awaitNewId(restarted);
+        run.stopDisturbing();
+        directory.expectOneEntryEach();
     }
 
     /** Checks lookup only if no claim about it has failed, so that a mistake in lookup does not fail a scenario about register. */
