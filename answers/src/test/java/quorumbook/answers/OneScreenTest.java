@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.HistoryFile;
@@ -53,6 +55,27 @@ class OneScreenTest {
         }
         assertThat(failures).isPositive();
         assertThat(tooLong).hasSizeLessThanOrEqualTo(failures / 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "kafka/dead-letters/swallows-an-error-in-a-retry | >    report(\"permanent error\", pay-p1-3 #2)",
+                "kafka/rebalances/commits-partitions-that-have-moved | ^ member 1 lost p",
+                "zookeeper/missed-events/loses-a-wake-up | in Semaphore.acquire",
+                "zookeeper/missed-events/loses-a-wake-up | ^ no getChildren follows",
+                "zookeeper/membership/rejoins-after-leaving | joined again after it had left"
+            })
+    void theFirstScreenNamesTheMistake(String id, String mistake) throws IOException {
+        Answer answer = Answers.all().stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+
+        Page page = ScreenVerdict.of(withFileNames(answer), any -> List.of(100), NextSteps.DEFAULT, Page.empty());
+
+        assertThat(page.plainText()).contains(mistake);
     }
 
     private static void assertShowsCause(Answer answer, Report report, String text) {

@@ -60,12 +60,15 @@ final class CommitRules {
             if (commit.offset() < before && !mayRepeat.test(last)) {
                 return Violation.of(
                         NO_COMMIT_MOVES_BACK,
-                        "{0} moved the offset of partition {1} from {2} back to {3}, so the next owner would repeat {4}",
+                        before - commit.offset() == 1
+                                ? "{0} moved the offset of partition {1} from {2} back to {3}, so the next owner would repeat {4}"
+                                : "{0} moved the offset of partition {1} from {2} back to {3}, so the next owner would repeat the {5} records up to {4}",
                         commit.worker(),
                         commit.partition(),
                         before,
                         commit.offset(),
-                        last);
+                        last,
+                        before - commit.offset());
             }
             committed.put(commit.partition(), commit.offset());
         }

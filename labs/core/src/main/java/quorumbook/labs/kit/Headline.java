@@ -61,6 +61,18 @@ public record Headline(String text, boolean showsExpected) {
                     CommitRules.NO_COMMIT_PAST_UNPROCESSED,
                     "Your code committed past a record that it had not processed."),
             Map.entry(CommitRules.NO_COMMIT_MOVES_BACK, "Your code moved a committed offset back."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.COMMIT_OF_LOST_PARTITION,
+                    "Your code committed an old offset for a partition that had moved to another member."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.IGNORED_HANDLER_ERROR,
+                    "Your code dropped {0} after an exception of the handler."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.MISSING_LISTING,
+                    "Your code got a watch event, but did not read the children again."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.JOINS_AFTER_LEAVING,
+                    "The member {0} joined again after it had left."),
             Map.entry(CommitRules.NO_RECORD_PROCESSED_TWICE, "Your code processed some records twice."),
             Map.entry(
                     BusyMember.EXPECT_ALL_PARTITIONS_ASSIGNED,

@@ -2,11 +2,12 @@ package quorumbook.labs.kit;
 
 import java.util.List;
 import java.util.Map;
+import quorumbook.labs.search.Commit;
 
 /** A record handler that the exercise passes to the learner's consumer, to decide which records fail. It reports each of its calls. */
 public final class RecordHandler {
-    public static final String PERMANENT_ERROR = "permanent error";
-    public static final String TRANSIENT_ERROR = "transient error";
+    public static final String PERMANENT_ERROR = Commit.PERMANENT_ERROR;
+    public static final String TRANSIENT_ERROR = Commit.TRANSIENT_ERROR;
 
     /** The handler's source. It is a method reference, so that it fits any functional interface that takes a string. */
     private static final String SOURCE = """

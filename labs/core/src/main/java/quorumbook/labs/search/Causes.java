@@ -6,6 +6,9 @@ public final class Causes {
     public static final String AUTO_COMMIT_PAST_UNFINISHED =
             "this auto commit is past {0} (p{1}@{2}), which is not finished";
     public static final String COMMIT_MOVES_BACK = "this moves the committed offset of p{0} back from {1} to {2}";
+    public static final String COMMIT_OF_LOST_PARTITION =
+            "{3} lost p{0} to {4}, but moves its offset back from {1} to {2}";
+    public static final String IGNORED_HANDLER_ERROR = "the handler throws for {0}, and no retry or send of it follows";
     public static final String IGNORED_COMMIT_FAILURE = "this commit fails, but the processing goes on";
 
     public static final String IGNORED_EXPIRY = "an expired client stays closed, and its watches are gone";
@@ -14,6 +17,9 @@ public final class Causes {
             "watch=true selects the client's default watcher, and no getData follows";
     public static final String LATE_WATCH = "this watch comes too late for the change after request {0}";
     public static final String MISSING_READ = "no getData follows, so the result keeps the data of request {0}";
+
+    public static final String MISSING_LISTING = "no getChildren follows, so the result keeps the list of request {0}";
+    public static final String JOINS_AFTER_LEAVING = "{0} has left the group, and this makes it a member again";
 
     /** A headline for this template may use {1} for the worker's name. */
     public static final String SECOND_CREATE = "request {0} was applied, so this creates a second znode";

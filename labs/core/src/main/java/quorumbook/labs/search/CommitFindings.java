@@ -11,6 +11,7 @@ import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 
 /** Finds the offset commit that caused a case to fail, by making the consumer group's offsets wrong. */
 final class CommitFindings {
@@ -60,16 +61,32 @@ final class CommitFindings {
                 .filter(item -> !wasFinished(item) && !wasWritten(item))
                 .flatMap(item -> commits.stream()
                         .filter(commit -> commit.partition == item.partition() && commit.offset > item.offset())
-                        .map(commit -> new Cause(
-                                commit.index,
-                                Texts.of(
-                                        isAutomatic(commit)
-                                                ? Causes.AUTO_COMMIT_PAST_UNFINISHED
-                                                : Causes.COMMIT_PAST_UNFINISHED,
-                                        item.value(),
-                                        item.partition(),
-                                        item.offset()))))
+                        .limit(1)
+                        .map(commit -> ignoredHandlerError(item, commit)
+                                .orElseGet(() -> new Cause(
+                                        commit.index,
+                                        Texts.of(
+                                                isAutomatic(commit)
+                                                        ? Causes.AUTO_COMMIT_PAST_UNFINISHED
+                                                        : Causes.COMMIT_PAST_UNFINISHED,
+                                                item.value(),
+                                                item.partition(),
+                                                item.offset())))))
                 .min(Comparator.comparingInt(Cause::index));
+    }
+
+    /** If the program dropped a record when the handler threw, the commit that follows is not its mistake. */
+    private Optional<Cause> ignoredHandlerError(ClientCall.Item item, CommitStep commit) {
+        int error = IntStream.range(0, steps.size())
+                .filter(index -> steps.get(index).failingRecord().equals(Optional.of(item.value())))
+                .reduce(-1, Math::max);
+        boolean isDropped = error >= 0
+                && error < commit.index
+                && processedCount(item) == 0
+                && calls("send").noneMatch(send -> send.call().details().contains(item.value()));
+        return isDropped
+                ? Optional.of(new Cause(error, Texts.of(Causes.IGNORED_HANDLER_ERROR, item.value())))
+                : Optional.empty();
     }
 
     private boolean isAutomatic(CommitStep commit) {
@@ -120,14 +137,30 @@ final class CommitFindings {
         for (CommitStep commit : commits) {
             if (commit.partition == item.partition()) {
                 if (committed > item.offset() && commit.offset <= item.offset()) {
-                    found = Optional.of(new Cause(
-                            commit.index,
-                            Texts.of(Causes.COMMIT_MOVES_BACK, commit.partition, committed, commit.offset)));
+                    found = Optional.of(new Cause(commit.index, describeRewind(commit, committed)));
                 }
                 committed = commit.offset;
             }
         }
         return found;
+    }
+
+    /** A member has lost a partition if it has read from it, and another member has done so since. */
+    private String describeRewind(CommitStep commit, long before) {
+        List<String> readers = steps.subList(0, commit.index).stream()
+                .filter(step -> Dependencies.records(step, "poll").stream()
+                        .anyMatch(item -> item.partition() == commit.partition))
+                .map(Step::worker)
+                .toList();
+        return readers.contains(commit.worker) && readers.lastIndexOf(commit.worker) < readers.size() - 1
+                ? Texts.of(
+                        Causes.COMMIT_OF_LOST_PARTITION,
+                        commit.partition,
+                        before,
+                        commit.offset,
+                        WorkerNames.translatable(commit.worker),
+                        WorkerNames.translatable(readers.get(readers.size() - 1)))
+                : Texts.of(Causes.COMMIT_MOVES_BACK, commit.partition, before, commit.offset);
     }
 
     private Stream<Event.ClientCalled> calls(String operation) {

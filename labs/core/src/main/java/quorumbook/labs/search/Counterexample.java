@@ -16,6 +16,7 @@ import quorumbook.labs.text.Texts;
  */
 public record Counterexample(List<Step> steps) {
     private static final int MIN_REQUESTS_OF_LOOP = 100;
+    private static final List<String> HANDLER_ERRORS = List.of(Commit.TRANSIENT_ERROR, Commit.PERMANENT_ERROR);
 
     public Counterexample {
         steps = List.copyOf(steps);
@@ -80,6 +81,13 @@ public record Counterexample(List<Step> steps) {
             return event instanceof Event.ClientCalled called
                     && called.call().state() == ClientCall.State.FAILED
                     && at.equals(called.endedAt());
+        }
+
+        /** The record for which the exercise's handler throws in this step. It reports that as in {@code pay-3 #2}, for the second attempt. */
+        Optional<String> failingRecord() {
+            return event instanceof Event.Reported report && HANDLER_ERRORS.contains(report.what())
+                    ? Optional.of(report.value().replaceFirst(" #\\d+$", ""))
+                    : Optional.empty();
         }
 
         boolean isExpiry() {
@@ -175,7 +183,7 @@ public record Counterexample(List<Step> steps) {
     /**
      * Whether the source lines at which the worker's threads are waiting can explain a timeout. They cannot in three cases: another step of
      * the program caused the timeout; the worker's latest step reports a state and nothing has changed since, so it is right to wait; or
-     * the worker sends requests in a loop.
+     * the worker sends requests in a loop. A worker that has slept through a watch event is stuck, whatever it has reported.
      */
     public boolean mayBeStuck(String worker) {
         boolean hasReported = false;
@@ -191,10 +199,13 @@ public record Counterexample(List<Step> steps) {
                 requests += step.kind() == Kind.REQUEST ? 1 : 0;
             }
         }
+        if (cause().filter(Findings::isUnreadChange).isPresent()) {
+            return cause().orElseThrow().worker().equals(worker);
+        }
         return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < MIN_REQUESTS_OF_LOOP;
     }
 
-    /** Shortens the counterexample to at most {@code rows} steps. The highlighted step is always kept. */
+    /** Shortens the counterexample to at most {@code rows} steps. It keeps the highlighted step and each change of the fault, even if they do not fit. */
     public Counterexample shortenedTo(int rows) {
         return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
     }

@@ -35,6 +35,11 @@ record FailureValues(String expected, String actual) {
         return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
     }
 
+    /** The names in a list, or in the keys of a map: {@code a} and {@code b} for {@code {a=x, b=y}}. */
+    static Set<String> keys(String text) {
+        return names(text.replaceAll("=[^,]*", ""));
+    }
+
     /** The words and ids in the entries that differ: {@code b} if {@code a=1, b=2} is expected and {@code a=1, b=3} is actual. */
     Set<String> wrongNames() {
         return Stream.of((expected + "\n" + actual).split(", |[\\n\\[\\]{}]", -1))

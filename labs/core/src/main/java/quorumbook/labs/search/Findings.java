@@ -128,6 +128,13 @@ final class Findings {
         return cause.isExpiry() || cause.note().equals(Causes.IGNORED_EVENT);
     }
 
+    /** Whether the cause is a watch event that reached the program's own watcher, and after which the program did not read again. */
+    static boolean isUnreadChange(Step cause) {
+        return cause.event() instanceof Event.Notified
+                && !isIgnoredEvent(cause)
+                && !DefaultWatcher.receivedEventOf(cause);
+    }
+
     /** Finds a record that was sent twice. Transactional producers are skipped, because sending again is how they recover. */
     private Optional<Cause> repeatedSend() {
         Set<List<String>> sent = new HashSet<>();

@@ -1,7 +1,9 @@
 package quorumbook.labs.search;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -87,7 +89,7 @@ final class Shortening {
     }
 
     private List<Step> choose(int rows) {
-        NavigableSet<Integer> keptIndices = new TreeSet<>();
+        NavigableSet<Integer> keptIndices = changesOfFault();
         new Counterexample(steps).highlighted().map(steps::indexOf).ifPresent(keptIndices::add);
         for (int index : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
             if (keptIndices.add(index)
@@ -97,6 +99,34 @@ final class Shortening {
             }
         }
         return withGaps(keptIndices);
+    }
+
+    /**
+     * The steps at which a record fails with another error than before, and the last one at which a repeated disturbance gives way to
+     * another. Disturbances that do not repeat are left to {@link Relevance}, because a walk has too many of them.
+     */
+    private NavigableSet<Integer> changesOfFault() {
+        Map<String, Integer> changes = new HashMap<>();
+        Map<String, String> errors = new HashMap<>();
+        String disturbance = "";
+        boolean isRepeated = false;
+        for (int index = 0; index < steps.size(); index++) {
+            Step step = steps.get(index);
+            if (step.event() instanceof Event.Reported error
+                    && step.failingRecord().isPresent()) {
+                String before = errors.put(step.failingRecord().get(), error.what());
+                if (before != null && !before.equals(error.what())) {
+                    changes.put(step.failingRecord().get(), index);
+                }
+            } else if (step.kind() == Kind.DISTURBANCE) {
+                if (isRepeated && !step.text().equals(disturbance)) {
+                    changes.put("", index);
+                }
+                isRepeated = step.text().equals(disturbance);
+                disturbance = step.text();
+            }
+        }
+        return new TreeSet<>(changes.values());
     }
 
     private List<Step> withGaps(NavigableSet<Integer> keptIndices) {

@@ -2,6 +2,7 @@ package quorumbook.labs.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,11 +26,15 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
     }
 
     private Optional<String> mistakeAt(int index) {
+        if (steps.get(index).event() instanceof Event.Notified watch
+                && watch.type().equals("NodeChildrenChanged")) {
+            return missingListing(index, watch);
+        }
         if (!(steps.get(index).event() instanceof Event.Requested request)) {
             return Optional.empty();
         }
         return switch (request.operation()) {
-            case "create" -> secondCreate(index, request);
+            case "create" -> secondCreate(index, request).or(() -> createAfterLeaving(index, request));
             case "exists" -> watchOfADeletedZnode(index, request);
             case "setData" -> writeAfterAnOutdatedRead(index, request);
             default -> Optional.empty();
@@ -46,6 +51,43 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
                 && intervention.cause() == Event.Intervention.DISCONNECTION;
         return replyWasLost && isMentionedInFailure(create.reply())
                 ? Optional.of(Texts.of(Causes.SECOND_CREATE, steps.get(first).number(), create.worker()))
+                : Optional.empty();
+    }
+
+    /** The create may also come from a watcher that runs before {@code leave} has returned, so it need only follow the member's delete. */
+    private Optional<String> createAfterLeaving(int index, Event.Requested create) {
+        int leave = IntStream.range(0, steps.size())
+                .filter(each -> steps.get(each).event() instanceof Event.Called call
+                        && call.worker().equals(create.worker())
+                        && call.method().equals("leave"))
+                .reduce(-1, Math::max);
+        int delete = lastBefore(leave, create.worker(), each -> each.operation().equals("delete"));
+        boolean isLastWrite = lastBefore(
+                        steps.size(),
+                        create.worker(),
+                        each -> each.ok() && List.of("create", "delete").contains(each.operation()))
+                == index;
+        return leave >= 0 && index > (delete < 0 ? leave : delete) && isLastWrite && values.isSurplus(create.worker())
+                ? Optional.of(Texts.of(Causes.JOINS_AFTER_LEAVING, create.worker()))
+                : Optional.empty();
+    }
+
+    /** The event is the cause if the worker's result still has the children of its last listing, and other children are expected. */
+    private Optional<String> missingListing(int index, Event.Notified watch) {
+        int listing = lastBefore(
+                steps.size(),
+                watch.worker(),
+                each -> each.operation().equals("getChildren") && each.path().equals(watch.path()));
+        if (listing < 0
+                || listing > index
+                || !(failure instanceof Event.Awaited wait && wait.worker().equals(watch.worker()))) {
+            return Optional.empty();
+        }
+        Set<String> listed = FailureValues.keys(steps.get(listing).reply());
+        return listed.equals(FailureValues.keys(values.actual()))
+                        && !listed.equals(FailureValues.keys(values.expected()))
+                ? Optional.of(
+                        Texts.of(Causes.MISSING_LISTING, steps.get(listing).number()))
                 : Optional.empty();
     }
 

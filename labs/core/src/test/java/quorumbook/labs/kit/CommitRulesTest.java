@@ -43,6 +43,17 @@ class CommitRulesTest {
     }
 
     @Test
+    void aCommitThatMovesBackOverSeveralRecordsCountsThem() {
+        var commits = List.of(commit("b", "p0=9", true), commit("a", "p0=1", true));
+
+        assertThat(CommitRules.findBackwardCommit(commits, value -> false)
+                        .orElseThrow()
+                        .actual())
+                .asString()
+                .endsWith("would repeat the 8 records up to record-p0-8");
+    }
+
+    @Test
     void onlyANewOwnerMayRepeatARecord() {
         assertThat(CommitRules.findRepeatedRecord(List.of(report("a"), report("b")), value -> true))
                 .isEmpty();

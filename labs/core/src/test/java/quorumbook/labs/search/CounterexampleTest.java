@@ -318,6 +318,79 @@ class CounterexampleTest {
                 .contains("watch event NodeDeleted /g/x");
     }
 
+    private void handlerThrows(String error, String attempt) {
+        events.add(new Event.Reported(next(), "a", error, attempt));
+    }
+
+    @Test
+    void theErrorAfterWhichARecordIsDroppedIsMarkedInsteadOfTheCommit() {
+        poll("a", 3, "r3");
+        handlerThrows(Commit.TRANSIENT_ERROR, "r3 #1");
+        handlerThrows(Commit.PERMANENT_ERROR, "r3 #2");
+        commit("a", "p0=4");
+
+        assertThat(failWith("", "r3").cause().map(Step::text)).contains("report(\"permanent error\", r3 #2)");
+    }
+
+    @Test
+    void theCommitIsStillMarkedIfTheProgramHasBegunToParkTheRecord() {
+        poll("a", 3, "r3");
+        handlerThrows(Commit.PERMANENT_ERROR, "r3 #1");
+        call("a", "send", "key=r3", 6);
+        commit("a", "p0=4");
+
+        assertThat(failWith("", "r3").cause().map(Step::text)).contains("commit p0=4");
+    }
+
+    @Test
+    void theStepsAtWhichAFaultChangesAreNeverFoldedAway() {
+        handlerThrows(Commit.TRANSIENT_ERROR, "r3 #1");
+        otherReads();
+        handlerThrows(Commit.PERMANENT_ERROR, "r3 #2");
+        for (String fault : List.of("a reply is lost", "a reply is lost", "a request is lost", "b joins", "c joins")) {
+            otherReads();
+            events.add(new Event.Intervened(next(), Event.Intervention.DISTURBANCE, Sentence.of(fault)));
+        }
+        otherReads();
+
+        assertThat(failWith("x", "y").shortenedTo(3).steps())
+                .extracting(Step::text)
+                .contains("report(\"permanent error\", r3 #2)", "a request is lost");
+    }
+
+    @Test
+    void aMemberThatCommitsForAPartitionThatHasMovedIsSaidToHaveLostIt() {
+        process("a", 0, "r0");
+        process("b", 1, "r1");
+        commit("b", "p0=2");
+        commit("a", "p0=1");
+
+        assertThat(failWith("", "r1").cause().map(Step::note))
+                .contains("a lost p0 to b, but moves its offset back from 2 to 1");
+    }
+
+    private void sleepThroughAChangeOfChildren() {
+        request("a", "getChildren", "/g", "", "[x]");
+        events.add(new Event.Notified(next(), "a", "NodeChildrenChanged", "/g"));
+        events.add(new Event.Reported(next(), "a", "mirror", "{x=1}"));
+    }
+
+    @Test
+    void theEventAfterWhichTheChildrenAreNotListedIsMarkedAndItsWorkerIsStuck() {
+        sleepThroughAChangeOfChildren();
+        Counterexample example = failWith("{x=1, y=2}", "{x=1}");
+
+        assertThat(example.cause().map(Step::text)).contains("watch event NodeChildrenChanged /g");
+        assertThat(example.mayBeStuck("a")).isTrue();
+    }
+
+    @Test
+    void thatEventIsNotMarkedIfOnlyAValueIsWrong() {
+        sleepThroughAChangeOfChildren();
+
+        assertThat(failWith("{x=ready}", "{x=1}").cause()).isEmpty();
+    }
+
     private void loseTheReplyOfACreate() {
         Optional<SourceLine> line = Optional.of(new SourceLine("work", "a.jsh", 4, "zk.create(…);"));
         events.add(new Event.Requested(next(), "a", "create", "/n-", "", false, true, "n-0000000005", line));

@@ -29,10 +29,15 @@ final class CheckCalls {
 
     private final History phase;
     private final Event failure;
+    private final Optional<String> causingWorker;
     private final List<Event.CallStarted> calls;
 
-    /** @param phase the events and diagnostics of the failed phase, up to the failure */
-    CheckCalls(History phase, Event failure) {
+    /**
+     * @param phase the events and diagnostics of the failed phase, up to the failure
+     * @param causingWorker the worker whose step caused the failure, if that is known
+     */
+    CheckCalls(History phase, Event failure, Optional<String> causingWorker) {
+        this.causingWorker = causingWorker;
         this.phase = phase;
         this.failure = failure;
         this.calls = phase.all(Event.CallStarted.class);
@@ -72,7 +77,10 @@ final class CheckCalls {
     }
 
     private boolean isOfFailedWorker(Event.CallStarted call) {
-        return (failure instanceof Event.Called end && end.worker().equals(call.worker()))
+        return causingWorker.equals(Optional.of(call.worker()))
+                || (failure instanceof Event.Violated violation
+                        && violation.actual().arguments().indexOf(call.worker()) == 0)
+                || (failure instanceof Event.Called end && end.worker().equals(call.worker()))
                 || (failure instanceof Event.Awaited wait && wait.worker().equals(call.worker()));
     }
 

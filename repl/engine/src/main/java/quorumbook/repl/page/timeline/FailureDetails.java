@@ -96,7 +96,7 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
         exceptions.forEach(each -> addException(rows, each, events.get(lastFailureIndex), size));
-        callsSince(phaseBegin, events.get(lastFailureIndex), history)
+        callsSince(phaseBegin, events.get(lastFailureIndex), history, example)
                 .forEach(call -> rows.add(new Row(Message.of("called"), call)));
         addClients(rows, clients, example, size);
         addGroup(
@@ -113,11 +113,16 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         .or(clients::firstCallingWorker));
     }
 
-    private static List<String> callsSince(Instant begin, Event failure, History history) {
+    private static List<String> callsSince(
+            Instant begin, Event failure, History history, Optional<Counterexample> example) {
         List<Event> phase = history.events().stream()
                 .filter(event -> !event.at().isBefore(begin) && !event.at().isAfter(failure.at()))
                 .toList();
-        return new CheckCalls(new History(history.given(), phase), failure).lines();
+        return new CheckCalls(
+                        new History(history.given(), phase),
+                        failure,
+                        example.flatMap(Counterexample::cause).map(Counterexample.Step::worker))
+                .lines();
     }
 
     private static Stream<Instant> phaseStartTimes(List<Event> events) {
