@@ -1,8 +1,8 @@
-# The order of the lessons, and the only place where it is written. docs/authoring/course.md describes the format.
+# The order of the lessons, and the only place where it is written. docs/authoring/course-files.md describes the format.
 # A track is a folder beside this file; a lesson is a Markdown file in it: zookeeper/tree is zookeeper/tree.md.
 # Difficulty and minutes are estimates for a learner who has done the earlier lessons.
 
-# CorePathTest compares the length of this path with what the first lesson and the READMEs say.
+# CorePathTest compares the length of this path with what the first chapter and the READMEs say.
 core:
   - welcome/first-steps
   - zookeeper/introduction
@@ -64,8 +64,14 @@ newer:
 tracks:
   - name: welcome
     title: Welcome
-    lessons:
-      - {name: first-steps, difficulty: easy, minutes: 5}
+    chapters:
+      - title: Before you begin
+        # Other courses reuse the lesson, so the ways through this course are named here.
+        closing: |
+          You need to have taken one Java course. `/lessons` shows the **full course**. `/core` selects the **core path**, which
+          has only the essential lessons and takes about 8 hours. To start with Kafka, type `/goto kafka/introduction`.
+        lessons:
+          - {name: first-steps, difficulty: easy, minutes: 5}
 
   - name: zookeeper
     title: ZooKeeper

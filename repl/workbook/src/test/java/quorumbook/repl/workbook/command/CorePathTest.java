@@ -110,7 +110,7 @@ class CorePathTest extends AtThePrompt {
         dialogue.submit("/core");
 
         assertThat(lastPage()).contains(minutes / 60 + " h " + minutes % 60 + " min");
-        for (String file : List.of("README.md", "lessons/welcome/first-steps.md")) {
+        for (String file : List.of("README.md", "lessons/syllabus.yaml")) {
             assertThat(Files.readString(HOME.resolve(file)))
                     .as(file)
                     .containsIgnoringWhitespaces("about " + hours + " hours");
@@ -143,7 +143,8 @@ class CorePathTest extends AtThePrompt {
         CourseContent content = workbook.content();
         LessonReader files = new LessonReader(HOME.resolve("lessons"));
         assertThat(content.syllabus().chapters())
-                .filteredOn(chapter -> chapter.title().isPresent())
+                .filteredOn(chapter -> chapter.title().isPresent()
+                        && !chapter.lessons().contains(content.syllabus().first()))
                 .isNotEmpty()
                 .allSatisfy(chapter -> {
                     LessonId first = chapter.lessons().get(0);
