@@ -28,8 +28,8 @@ class CourseIT {
         run(0, "new", "my course");
         assertThat(run(3, "new", "my course")).contains("is not empty");
         assertThat(run(0, "prove", "--course", "my course", "--record", "--approve"))
-                .contains("6 answers: 6 as declared.");
-        assertThat(run(0, "--course", "my course", "prove", "--replay")).contains("6 answers: 6 as declared.");
+                .contains("9 answers: 9 as declared.");
+        assertThat(run(0, "--course", "my course", "prove", "--replay")).contains("9 answers: 9 as declared.");
 
         AtomicFiles.write(
                 folder.resolve("class/ana/shop/opening.jsh"),

@@ -19,10 +19,14 @@ public final class CourseTemplate {
             "shop/tickets.md",
             "shop/tickets.starter.jsh",
             "shop/tickets/Tickets.java",
+            "shop/payments.md",
+            "shop/payments/Payments.java",
             "answers/shop/opening/answer.jsh",
             "answers/shop/opening/wrong/leaves-the-sign.jsh",
             "answers/shop/tickets/answer.jsh",
-            "answers/shop/tickets/wrong/counts-the-children.jsh");
+            "answers/shop/tickets/wrong/counts-the-children.jsh",
+            "answers/shop/payments/answer.jsh",
+            "answers/shop/payments/wrong/has-one-replica.jsh");
 
     private CourseTemplate() {}
 

@@ -75,7 +75,7 @@ class CourseFolderTest {
         assertThat(content.syllabus().lessons())
                 .filteredOn(id -> content.lab(id).isPresent())
                 .extracting(LessonId::toString)
-                .containsExactly("shop/opening", "zookeeper/node-kinds", "shop/tickets");
+                .containsExactly("shop/opening", "zookeeper/node-kinds", "shop/tickets", "shop/payments");
         assertThat(content.lesson(LessonId.of("shop/welcome")).cluster()).contains(new Lesson.Servers(false, 1));
         assertThat(content.starter(LessonId.of("shop/tickets")).orElseThrow()).contains("takeTicket");
         assertThat(content.answer(LessonId.of("shop/opening"))).isPresent();
@@ -122,6 +122,18 @@ class CourseFolderTest {
                 .singleElement()
                 .asString()
                 .contains("Opening.java:", "quorumbook.repl.course.CourseContent");
+    }
+
+    @Test
+    void theBuiltInFirstLessonRecommendsNothingThatThisCourseLacks() throws IOException {
+        replace("syllabus.yaml", "- welcome", "- welcome/first-steps");
+        LessonId id = LessonId.of("welcome/first-steps");
+
+        assertThat(open().lesson(id).blocks()).asString().doesNotContain("/core", "/goto");
+        assertThat(CourseContent.in(HOME).lesson(id).blocks())
+                .last()
+                .asString()
+                .contains("/core", "/goto kafka/introduction");
     }
 
     @Test
@@ -195,7 +207,7 @@ class CourseFolderTest {
         Files.writeString(
                 Files.createDirectories(course().resolve("submissions/ana")).resolve("Broken.java"), "no Java");
 
-        assertThat(open().customFolder().orElseThrow().sources()).hasSize(2);
+        assertThat(open().customFolder().orElseThrow().sources()).hasSize(3);
         assertThat(CourseFolder.overlaps(course(), course().resolve("submissions")))
                 .isFalse();
         assertThat(CourseFolder.overlaps(course(), course().resolve("shop"))).isTrue();

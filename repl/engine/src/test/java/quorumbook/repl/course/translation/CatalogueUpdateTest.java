@@ -103,7 +103,7 @@ class CatalogueUpdateTest {
 
         Map<String, List<SourceText>> texts = Extractor.extract(content, home);
 
-        assertThat(texts).containsOnlyKeys("syllabus", "shop/welcome", "shop/opening", "shop/tickets");
+        assertThat(texts).containsOnlyKeys("syllabus", "shop/welcome", "shop/opening", "shop/tickets", "shop/payments");
         assertThat(texts.get("shop/tickets"))
                 .map(SourceText::english)
                 .contains(
