@@ -22,7 +22,7 @@ import quorumbook.repl.workbook.Journal;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.Starter;
 
-/** A learner works through the project that docs/authoring/course.md shows. Its Java is read from that page. */
+/** A learner works through the project that docs/authoring/projects-and-drills.md shows. Its Java is read from that page. */
 @Tag("ci")
 class ProjectIT extends AtThePrompt {
     private static final LessonId FIRST = LessonId.of("shop/sign-write");
@@ -39,7 +39,7 @@ class ProjectIT extends AtThePrompt {
     void writeTheCourse() throws IOException {
         Path course = folder.resolve("course");
         Matcher java = Pattern.compile("(?s)```java\n(package shop\\.sign;.*?class (\\w+).*?)```")
-                .matcher(Files.readString(HOME.resolve("docs/authoring/course.md")));
+                .matcher(Files.readString(HOME.resolve("docs/authoring/projects-and-drills.md")));
         while (java.find()) {
             AtomicFiles.write(course.resolve("shop/sign/" + java.group(2) + ".java"), java.group(1));
         }
