@@ -22,7 +22,7 @@ class LessonsCommandTest extends AtThePrompt {
     @Test
     void lessonsAreListedByChapterWithDifficultyAndMinutes() {
         assertThat(String.join("\n", at80Columns("/lessons")))
-                .startsWith("Welcome\nopened ")
+                .startsWith("Welcome: Before you begin\nopened ")
                 .contains("\n\nZooKeeper: The tree\n")
                 .containsPattern("\n\nKafka: Durability\nnew +acks +What an ack means +medium +30 min +\\*\n")
                 .contains("You are in welcome/first-steps. /goto NAME opens a lesson.");
