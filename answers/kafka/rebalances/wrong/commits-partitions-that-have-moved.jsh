@@ -9,7 +9,11 @@ void consume(String topic, String group, String instance, BooleanSupplier runnin
             var batch = reader.poll(Duration.ofMillis(200));
             for (var each : batch) report("processed", each.value());
             done.putAll(batch.nextOffsets());
-            if (!batch.isEmpty()) reader.commitSync(done);
+            try {
+                if (!batch.isEmpty()) reader.commitSync(done);
+            } catch (CommitFailedException evicted) {
+                // The next poll joins the group again.
+            }
         }
     }
 }
