@@ -63,6 +63,7 @@ class OneScreenTest {
             value = {
                 "kafka/dead-letters/swallows-an-error-in-a-retry | >    report(\"permanent error\", pay-p1-3 #2)",
                 "kafka/rebalances/commits-partitions-that-have-moved | ^ member 1 lost p",
+                "kafka/rebalances/commits-partitions-that-have-moved | member 1: consume(",
                 "zookeeper/missed-events/loses-a-wake-up | in Semaphore.acquire",
                 "zookeeper/missed-events/loses-a-wake-up | ^ no getChildren follows",
                 "zookeeper/membership/rejoins-after-leaving | joined again after it had left"

@@ -78,8 +78,6 @@ final class CheckCalls {
 
     private boolean isOfFailedWorker(Event.CallStarted call) {
         return causingWorker.equals(Optional.of(call.worker()))
-                || (failure instanceof Event.Violated violation
-                        && violation.actual().arguments().indexOf(call.worker()) == 0)
                 || (failure instanceof Event.Called end && end.worker().equals(call.worker()))
                 || (failure instanceof Event.Awaited wait && wait.worker().equals(call.worker()));
     }

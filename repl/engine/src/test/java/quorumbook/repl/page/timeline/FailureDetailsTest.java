@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.labs.history.Sentence;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.OutputEntry.Kind;
@@ -107,18 +106,6 @@ class FailureDetailsTest {
                         started(3, "client", "read", "String.join(\" \", read(\"/a-4f2a-1-7\").stream().toList())"),
                         started(5, "client", "read", "read(\"/later\")")))
                 .containsExactly("called|read(\"/a\")", "called|put(\"café\", -2, Map.of(1, 2), …)");
-    }
-
-    @Test
-    void theCallIsThatOfTheWorkerWhichTheFailureBlames() {
-        Sentence actual = Sentence.of("{0} moved an offset back", "member 1");
-
-        assertThat(rows(
-                        new Event.Violated(
-                                Instant.ofEpochSecond(3), Sentence.of("none moves back"), actual, Optional.empty()),
-                        started(1, "member 1", "consume", "consume(1)"),
-                        started(2, "member 2", "consume", "consume(2)")))
-                .containsExactly("called|member 1: consume(1)");
     }
 
     @Test
