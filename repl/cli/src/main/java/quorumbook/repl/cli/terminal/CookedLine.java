@@ -54,6 +54,10 @@ final class CookedLine implements ActiveInput, TypedInput {
                 }
                 if (c == NonBlockingReader.EOF) {
                     write("\n");
+                    if (!line.isEmpty()) {
+                        // Ctrl-D has sent this text without a line break.
+                        return line.toString();
+                    }
                     throw new EndOfFileException();
                 }
                 if (c >= 0 && c != '\r') {

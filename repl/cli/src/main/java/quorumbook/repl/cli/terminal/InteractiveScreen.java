@@ -3,10 +3,12 @@ package quorumbook.repl.cli.terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -48,6 +50,9 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final CtrlCHandler ctrlC;
     private final PagedOutput pagedOutput;
     private final Editors editors;
+    /** Pasted lines that a program has not read yet. They are kept apart from other keys, so that they never run at the prompt. */
+    private final Deque<String> unread = new ConcurrentLinkedDeque<>();
+
     private final CountDownLatch firstPrompt = new CountDownLatch(1);
     private volatile Supplier<Optional<RemoteCommands>> remote = Optional::empty;
     private boolean closed;
@@ -201,7 +206,9 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
             try {
                 String line = keyboard == Keyboard.COOKED
                         ? readLine(new CookedLine(terminal, remote.get()), prompt)
-                        : readLine(new LineEditor(terminal, updater.bottom(), updater::updateSoon, remote), prompt);
+                        : readLine(
+                                new AnswerEditor(terminal, updater.bottom(), updater::updateSoon, remote, unread),
+                                prompt);
                 if (line.equals(RemoteCommands.CANCEL)) {
                     throw new UserInterruptException("");
                 }
@@ -261,6 +268,17 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         } finally {
             keys.stopListening();
             updater.phase("");
+            discardUnread();
+        }
+    }
+
+    private void discardUnread() {
+        unread.remove(RemoteCommands.END);
+        if (!unread.isEmpty()) {
+            showWithoutPager(Page.of(Span.warning(Texts.of(
+                    "Not all pasted lines were read. Lines left out: {0}, beginning with '{1}'.",
+                    unread.size(), unread.element().strip()))));
+            unread.clear();
         }
     }
 

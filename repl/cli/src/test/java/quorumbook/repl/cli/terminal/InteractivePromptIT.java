@@ -176,6 +176,25 @@ class InteractivePromptIT {
     }
 
     @Test
+    void aProgramGetsTabsAndEachPastedLineUntilCtrlD() {
+        try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
+            tmux.seeRows("tree>");
+            tmux.enter("/read").seeRows("stdin>");
+            tmux.press("Tab").type("a").press("Tab").paste("1\nb").seeRows("stdin> b");
+            tmux.press("C-d").seeRows("read [TABaTAB1, b]", "tree>");
+            tmux.enter("/read").seeRows("tree> /read", "stdin>");
+            tmux.paste("c\nd\ne\n/fail\ng")
+                    .seeRows(
+                            "stdin> c",
+                            "stdin> d",
+                            "stdin> e",
+                            "read [c, d, e]",
+                            "Not all pasted lines were read. Lines left out: 2, beginning with '/fail'.",
+                            "tree>");
+        }
+    }
+
+    @Test
     void programsCanBeAnswered() {
         try (Tmux tmux = Tmux.pretended(folder, Map.of())) {
             tmux.seeRows("tree>");

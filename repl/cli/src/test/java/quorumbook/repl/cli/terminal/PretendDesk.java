@@ -101,6 +101,14 @@ final class PretendDesk implements Conversation {
             case "/follow" -> follow();
             case "/flood" -> flood();
             case "/ask" -> screen.show(Page.of(Span.plain("got " + screen.ask("stdin> "))));
+            case "/read" -> {
+                List<String> lines = java.util.stream.Stream.generate(() -> screen.ask("stdin> "))
+                        .limit(3)
+                        .takeWhile(Optional::isPresent)
+                        .map(line -> line.orElseThrow().replace("\t", "TAB"))
+                        .toList();
+                screen.show(Page.of(Span.plain("read " + lines)));
+            }
             case "/edit" -> {
                 // Like the real command, it takes long enough for the screen to start listening for Ctrl-C.
                 pause(100);
