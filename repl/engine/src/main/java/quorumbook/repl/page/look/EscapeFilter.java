@@ -14,6 +14,8 @@ public final class EscapeFilter {
     private final StringBuilder sequence = new StringBuilder();
     private State state = State.TEXT;
     private boolean coloured;
+    private boolean isLineBegun;
+    private boolean isAfterCarriageReturn;
 
     private enum State {
         TEXT,
@@ -59,6 +61,7 @@ public final class EscapeFilter {
     public String reset() {
         state = State.TEXT;
         sequence.setLength(0);
+        isLineBegun = false;
         String end = coloured ? ESCAPE + "[0m" : "";
         coloured = false;
         return end;
@@ -79,10 +82,20 @@ public final class EscapeFilter {
             state = State.ESCAPED;
         } else if (c == '\u009b') {
             begin(State.CONTROL);
-        } else if (c == '\n' || c == '\t' || !ForeignText.isControl(c)) {
-            clean.append(c);
-        } else if (c != '\r') {
-            clean.append(visible(c));
+        } else if (c == '\r') {
+            isAfterCarriageReturn = true;
+        } else {
+            // A text that would overwrite its line gets a new line, because output must not hide earlier output.
+            if (isAfterCarriageReturn && isLineBegun && c != '\n') {
+                clean.append('\n');
+            }
+            isAfterCarriageReturn = false;
+            isLineBegun = c != '\n';
+            if (c == '\n' || c == '\t' || !ForeignText.isControl(c)) {
+                clean.append(c);
+            } else {
+                clean.append(visible(c));
+            }
         }
     }
 

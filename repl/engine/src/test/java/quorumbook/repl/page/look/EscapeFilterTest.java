@@ -41,6 +41,12 @@ class EscapeFilterTest {
     }
 
     @Test
+    void eachTextAfterACarriageReturnHasItsOwnLine() {
+        assertThat(bare.filter("\rsent 0%\rsent 50%\r") + bare.filter("sent 100%\r") + bare.filter("\n\rdone"))
+                .isEqualTo("sent 0%\nsent 50%\nsent 100%\ndone");
+    }
+
+    @Test
     void concealedTextIsShown() {
         assertThat(coloured.filter("\u001b[8mhidden")).isEqualTo("hidden");
     }
