@@ -748,6 +748,15 @@
     addresses. A request waits `request.timeout.ms`, 30 seconds, and a record with all its retries
     `delivery.timeout.ms`, 2 minutes. A record that timed out after it was sent may still have been written.
 
+- terms: ["--timeout-ms"]
+  messages: ["terminating consumer process … TimeoutException"]
+  symptoms: ["Error processing message, terminating consumer process"]
+  lessons: [kafka/introduction]
+  text: >-
+    No further record came within `--timeout-ms`, so the console consumer has stopped, which is no error. Kafka logs this
+    normal end as `ERROR`, followed by a `TimeoutException` without a message. Any other exception after that line is a
+    real failure. If you expected more records, check the topic, `--from-beginning` and the brokers, or allow more time.
+
 - terms: ["not present in metadata"]
   messages: ["not present in metadata after", "Failed to update metadata after"]
   lessons: [kafka/listeners, kafka/topics-and-order]

@@ -59,6 +59,19 @@ class GlossaryTest {
     }
 
     @Test
+    void theNormalEndOfAConsumersTimeoutIsNoErrorButAnotherEndIs() {
+        String logged = "ERROR Error processing message, terminating consumer process: (ConsoleConsumer)\n";
+
+        assertThat(Glossary.errorsIn(logged + "TimeoutException\nProcessed a total of 1 messages"))
+                .first()
+                .satisfies(found ->
+                        assertThat(found.entry().cause(Translator.ENGLISH)).contains("no error"));
+        assertThat(Glossary.errorsIn(logged + "TopicAuthorizationException"))
+                .extracting(Glossary.Explanation::term)
+                .doesNotContain("--timeout-ms");
+    }
+
+    @Test
     void aCauseIsTheFirstSentenceInEachLanguage() {
         Translator chinese = CourseContent.in(Checkout.HOME).withLanguage("zh").translator();
         Glossary.Entry entry = Glossary.search("group.id").get(0);
