@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.replica.LogGrid;
 import quorumbook.labs.observe.replica.ReplicaWatch;
@@ -99,10 +100,16 @@ final class ReplicasPage {
             header.add(column, "|");
             rows.forEach(row -> row.add(column, Span.plain("|")));
         }
-        return Page.builder()
-                .table(header, rows)
-                .line(Span.faint(grid.legend()))
-                .build();
+        Page.Builder page = Page.builder().table(header, rows);
+        grid.rows().stream()
+                .flatMap(row -> grid.offsets().stream()
+                        .flatMap(offset -> Stream.ofNullable(row.cells().get(offset))))
+                .filter(cell -> !cell.value().isEmpty())
+                .findFirst()
+                .ifPresent(cell -> page.line(Span.faint(Texts.of(
+                        "{0}:e{1} is a record with the value {0}, written in leader epoch {1}.",
+                        Translator.current().value(cell.value()), cell.epoch()))));
+        return page.line(Span.faint(grid.legend())).build();
     }
 
     /** An upper bound for a column's width: no character takes more terminal columns than UTF-8 bytes. */

@@ -33,6 +33,15 @@ class ReplicasPageTest {
     }
 
     @Test
+    void theFirstRecordIsExplained() {
+        var row = new LogGrid.Row(NodeId.kafka(1), LogGrid.Status.LEADER, Map.of(0L, new LogGrid.Cell("42", 3, false)));
+
+        assertThat(ReplicasPage.of(new LogGrid(List.of(0L), List.of(row), OptionalLong.empty()))
+                        .plainText())
+                .contains("42:e3 is a record with the value 42, written in leader epoch 3.");
+    }
+
+    @Test
     void theNewestRecordsFitEightyColumns() {
         List<Long> offsets = LongStream.range(0, 13).boxed().toList();
         Map<Long, LogGrid.Cell> cells = offsets.stream()
