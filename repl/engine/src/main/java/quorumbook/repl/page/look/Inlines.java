@@ -2,6 +2,8 @@ package quorumbook.repl.page.look;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.commonmark.node.Code;
 import org.commonmark.node.Emphasis;
 import org.commonmark.node.HardLineBreak;
@@ -15,6 +17,9 @@ import org.commonmark.node.Text;
 
 /** Converts the inline content of one Markdown block, such as emphasis, code and links, to styled text. */
 final class Inlines {
+    private static final Pattern LESSON_FILE =
+            Pattern.compile("(?:\\.\\./)?(?<id>(?:[\\w-]+/)?(?<name>[\\w-]+))\\.md(?:#.*)?");
+
     private final DisplayMode displayMode;
     private final List<StyledText> runs = new ArrayList<>();
 
@@ -75,10 +80,17 @@ final class Inlines {
         String address = link.getDestination();
         StringBuilder shown = new StringBuilder();
         runs.subList(before, runs.size()).forEach(styled -> shown.append(styled.text()));
-        // Show only absolute URLs. A relative link works on a Git host, but not in a terminal.
+        Matcher lesson = LESSON_FILE.matcher(address);
         if (address.contains("://") && !shown.toString().equals(address)) {
             add(TextStyle.FAINT, " <" + address + ">");
+        } else if (lesson.matches() && !isNamed(lesson.group("name"))) {
+            add(TextStyle.FAINT, " (/goto " + lesson.group("id") + ")");
         }
+    }
+
+    private boolean isNamed(String lesson) {
+        return runs.stream()
+                .anyMatch(run -> run.style() == TextStyle.CODE && run.text().matches("`?(?:/goto )?" + lesson + "`?"));
     }
 
     /** A line break in the Markdown source becomes a space, except between two wide characters, as in Chinese. */

@@ -39,6 +39,14 @@ class PageWriterTest {
     }
 
     @Test
+    void aLinkToALessonSaysHowToOpenItUnlessTheTextNamesIt() {
+        Page page = Page.markdown("[A lesson](lock.md), [one](../kafka/acks.md#x), [`tree`](tree.md).");
+
+        assertThat(new PageWriter(BARE).text(page, 80))
+                .isEqualTo("A lesson (/goto lock), one (/goto kafka/acks), `tree`.\n");
+    }
+
+    @Test
     void aHeadingInATableSpansItsColumnsAndDoesNotWidenThem() {
         Page page = Page.builder()
                 .table(
