@@ -14,6 +14,7 @@ import quorumbook.repl.input.ShellCommand;
 /** The lines typed in an attempt, oldest first, including the standard input that was typed for the tools that they ran. */
 public final class TypedLines {
     private final List<RecordedInput> lines = new ArrayList<>();
+    private final List<String> history = new ArrayList<>();
     private final List<Fact> factsForNextLine = new ArrayList<>();
     private Map<NodeId, Endpoint> addresses = Map.of();
 
@@ -26,6 +27,15 @@ public final class TypedLines {
         isLastLineRunning = true;
     }
 
+    public void addToHistory(String text) {
+        history.add(text.strip());
+    }
+
+    /** Every input as it was entered. In contrast, {@link #all} has only what a replay needs, in the form that it needs. */
+    public List<String> history() {
+        return List.copyOf(history);
+    }
+
     /** Adds the lines of a stored attempt. Used by a session that runs nothing, and only writes that attempt's submission. */
     public void addStored(List<RecordedInput> stored) {
         lines.addAll(stored);
@@ -33,6 +43,7 @@ public final class TypedLines {
 
     /** Appends the standard input that the learner typed for the last line's tool, so that a replay can supply it too. */
     public void appendToolInput(List<String> input) {
+        history.addAll(input);
         if (isLastLineRunning && !input.isEmpty()) {
             replaceLast(line -> line.withText(ShellCommand.withHereDocument(line.text(), input)));
         }

@@ -263,10 +263,12 @@ public final class InputDispatcher implements InputRunner {
             }
         }
         try {
+            String expanded = command.expandsVariables() ? Variables.expand(session, arguments) : arguments;
+            // Other commands may be replayed in a submission, where JShell numbers its variables differently.
             return commands.run(
                     command,
                     new CommandArguments(
-                            command.expandsVariables() ? Variables.expand(session, arguments) : arguments));
+                            command == Command.OPEN ? Variables.expandScratch(session, expanded) : expanded));
         } catch (InterruptedException e) {
             // The command was interrupted while it waited. It can have had an effect only if it controls servers and
             // they were ready.
@@ -291,7 +293,12 @@ public final class InputDispatcher implements InputRunner {
             session.setRunningTryCommand(wasTrying || scripts.triesProgram());
             runningScripts++;
             try {
-                turn = submitEach(next.get(), input -> scripts.around(input, () -> submit(input)));
+                turn = submitEach(next.get(), input -> {
+                    if (!session.isRunningTryCommand()) {
+                        session.typedLines().addToHistory(input);
+                    }
+                    return scripts.around(input, () -> submit(input));
+                });
             } finally {
                 runningScripts--;
                 session.setRunningTryCommand(wasTrying);

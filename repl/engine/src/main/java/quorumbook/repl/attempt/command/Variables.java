@@ -24,7 +24,21 @@ final class Variables {
 
     private static final Pattern WITH_UNDERSCORE = Pattern.compile("\\$(?:\\{\\p{Alnum}++_\\w*+}|\\p{Alnum}++_\\w*+)");
 
+    private static final Pattern SCRATCH_WORD = Pattern.compile("(?<!\\S)\\$\\d+(?!\\S)");
+
     private Variables() {}
+
+    /** Replaces each word such as {@code $5} with that variable's value. A string keeps its quotes, so it remains one word. */
+    static String expandScratch(AttemptSession session, String text) {
+        return SCRATCH_WORD
+                .matcher(text)
+                .replaceAll(use -> session.interpreters().variables().stream()
+                        .filter(variable -> variable.name().equals(use.group()))
+                        .map(variable -> Matcher.quoteReplacement(variable.value()))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(Texts.of(
+                                "There is no variable {0}. To pass that text, put it in quotes.", use.group()))));
+    }
 
     static String expand(AttemptSession session, String text) {
         String textWithGivenValues = GivenValues.expand(text, session.given().values());

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.attempt.RecordedInput;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
@@ -16,16 +15,14 @@ final class HistoryCommand implements CommandHandler<AttemptSession> {
 
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
-        List<RecordedInput> typed = session.typedLines().all();
+        List<String> typed = session.typedLines().history();
         if (typed.isEmpty()) {
             return Reply.done(Page.of(Span.faint("Nothing typed in this attempt yet.")));
         }
         List<List<Span>> rows = new ArrayList<>();
         for (int line = 1; line <= typed.size(); line++) {
             if (arguments.isEmpty() || arguments.first().equals(Integer.toString(line))) {
-                rows.add(List.of(
-                        Span.faint(Integer.toString(line)),
-                        Span.code(typed.get(line - 1).text())));
+                rows.add(List.of(Span.faint(Integer.toString(line)), Span.code(typed.get(line - 1))));
             }
         }
         return rows.isEmpty()

@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import quorumbook.repl.attempt.AttemptSession;
@@ -27,6 +28,8 @@ import quorumbook.repl.workbook.program.ProgramEdits;
 public final class PromptConversation implements Conversation, AutoCloseable {
     private static final String UNDECODABLE = "That line has bytes that are not text in the terminal's encoding, so it"
             + " was not run. Set the terminal and LANG to UTF-8.";
+
+    private static final Set<Command> NOT_IN_HISTORY = Set.of(Command.NEXT, Command.BACK, Command.HISTORY);
 
     private final Workbook workbook;
     private final PromptCommands commands;
@@ -181,6 +184,10 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         OpenLesson lesson = workbook.lesson();
         lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();
+        if (!text.isBlank()
+                && Command.ofInput(text).filter(NOT_IN_HISTORY::contains).isEmpty()) {
+            session.typedLines().addToHistory(text);
+        }
         InputResult turn = run.apply(text);
         workbook.mirror().forgetNotices();
         workbook.lesson().edits().ifPresent(ProgramEdits::endText);

@@ -2,6 +2,8 @@ package quorumbook.repl.workbook.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,23 @@ class JobsIT extends AtThePrompt {
         assertThat(type("/kill 1")).contains("Job 1 has ended.").doesNotContain("killed");
         assertThat(dialogue.status().servers()).extracting(Span::text).doesNotContain("1 job");
         assertThat(type("/kill 1")).contains("zk1 killed").doesNotContain("a job or a server");
+    }
+
+    @Test
+    void aFileGetsTheValueOfAScratchVariableAndTheHistoryHasEachLineAsTyped() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("Echo.java"),
+                "class Echo { public static void main(String[] a) { System.out.println(java.util.List.of(a)); } }");
+        type("/goto java-client");
+        String result = type("\"green\" + \" tea\"").strip().split(" ")[0];
+        String open = "/open '" + file + "' " + result + " '$1' &";
+
+        type(open);
+        await("[green tea, $1]");
+        assertThat(type("/open Echo.java $999 &")).contains("There is no variable $999.");
+        type("/jobs stop");
+        type("/start 8, 9");
+        assertThat(type("/history")).containsSubsequence("'$1' &", "/jobs stop", "/start 8, 9");
     }
 
     @Test
