@@ -143,10 +143,13 @@ public final class LessonNavigator {
         Optional<OpenLesson> unfinished =
                 suspended.or(() -> Optional.of(current).filter(OpenLesson::hasUnfinishedWork));
         if (unfinished.isPresent() && unfinished.get().id().equals(id)) {
-            Reading reading = unfinished.get().reading();
-            reading.move(step.orElse(suspended.isPresent() ? reading.step() : 0) - reading.step());
+            if (step.isPresent() || suspended.isEmpty()) {
+                unfinished.get().earlierExamples().jumpTo(step.orElse(0));
+            }
             suspended = Optional.empty();
-            return show(unfinished.get()).then(note("Your attempt is as you left it. /retry starts a new one."));
+            return show(unfinished.get())
+                    .then(note("Your attempt is as you left it. /retry starts a new one."))
+                    .then(current.earlierExamples().announcement());
         }
         Optional<ProgressSummary.Lesson> earlier = data.progress()
                 .summary()
@@ -249,7 +252,7 @@ public final class LessonNavigator {
         current.session().lab(); // Throws if the lesson has no servers.
         Page page = open(current.id(), seed, current.reading().step());
         data.unfinishedAttempts().archive(current.id());
-        return page;
+        return page.then(current.earlierExamples().announcement());
     }
 
     /** Whether the exercise has an unfinished attempt, or a program that the learner has changed. */
@@ -326,7 +329,7 @@ public final class LessonNavigator {
         current.earlierInputs().ifPresent(current.offer()::offerRestore);
         return current.offer().offersRestore()
                 ? note("You left this exercise unfinished. /restore runs your lines again.")
-                : Page.empty();
+                : current.earlierExamples().announcement();
     }
 
     /** Ends the suspended attempt if the learner confirms. A script is only warned, because it cannot answer the confirmation question. */

@@ -36,10 +36,7 @@ public final class LessonOffer {
         if (offersRestore && session.typedLines().all().isEmpty()) {
             return Optional.of("/restore");
         }
-        Optional<String> next = reading.offered(question -> !session.hasExercise()
-                || session.attemptIfReady()
-                        .flatMap(attempt -> attempt.lockedIn(question))
-                        .isPresent());
+        Optional<String> next = reading.offered(lesson::isAnswered);
         if (!next.equals(Optional.of("/check"))) {
             return next;
         }

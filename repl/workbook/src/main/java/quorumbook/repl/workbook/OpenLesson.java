@@ -29,6 +29,7 @@ public final class OpenLesson {
     private final LessonOffer offer;
     private final LessonHandIn handIn;
     private final LessonAutosave autosave;
+    private final EarlierExamples earlierExamples;
     private Optional<String> earlierInputs = Optional.empty();
 
     /** Set when a check passes, and cleared only when a later check fails. */
@@ -55,6 +56,8 @@ public final class OpenLesson {
         this.offer = new LessonOffer(this);
         this.handIn = new LessonHandIn(this, data);
         this.autosave = new LessonAutosave(this, data);
+        this.earlierExamples =
+                new EarlierExamples(this, () -> data.definitions().of(lesson.id()));
     }
 
     /** Empty unless the lesson is a programming exercise. */
@@ -95,6 +98,18 @@ public final class OpenLesson {
 
     public LessonOffer offer() {
         return offer;
+    }
+
+    public EarlierExamples earlierExamples() {
+        return earlierExamples;
+    }
+
+    /** Whether a question needs no answer, because it has one or no exercise judges it. */
+    boolean isAnswered(String question) {
+        return !session.hasExercise()
+                || session.attemptIfReady()
+                        .flatMap(attempt -> attempt.lockedIn(question))
+                        .isPresent();
     }
 
     public LessonHandIn handIn() {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.PracticeCluster;
 
 /**
  * Identifies a step of a lesson by its content, because its number changes when an author adds or moves prose. A position is {@code task},
@@ -53,14 +52,8 @@ final class Position {
         return progressSummary
                 .position(id)
                 .or(() -> isBuiltIn ? fromLegacyStepNumber(lesson.id(), number) : Optional.empty())
-                .map(position -> isBuiltIn && isInsideWelcomeLesson(id, position) ? "0" : position)
                 .flatMap(position -> find(Step.of(lesson), position))
                 .orElse(number);
-    }
-
-    /** Whether the position is inside the welcome lesson. That lesson then restarts, because new servers would lack its earlier write. */
-    private static boolean isInsideWelcomeLesson(String lesson, String position) {
-        return lesson.equals(PracticeCluster.WELCOME.toString()) && !position.equals(END);
     }
 
     private static Optional<Integer> find(List<Step> steps, String position) {

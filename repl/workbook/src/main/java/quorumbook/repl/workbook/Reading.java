@@ -74,6 +74,10 @@ public final class Reading {
         return step;
     }
 
+    List<Step> steps() {
+        return steps;
+    }
+
     String position() {
         return Position.of(steps, step);
     }
@@ -151,6 +155,21 @@ public final class Reading {
 
     boolean isPastTask() {
         return steps.stream().skip(step).noneMatch(each -> each.offers().contains("/check"));
+    }
+
+    /** Whether an example comes in this step or a later one, before any task. */
+    boolean hasExamplesAhead() {
+        return steps.stream()
+                .skip(step)
+                .flatMap(each -> each.blocks().stream())
+                .takeWhile(block -> !(block instanceof Block.CheckHints))
+                .anyMatch(Block.Run.class::isInstance);
+    }
+
+    /** Stops offering the examples of a step that was left, so that going back does not repeat them. */
+    void skipExamplesOf(int earlierStep) {
+        List<String> offers = steps.get(earlierStep).offers();
+        earlierOffers.put(earlierStep, offers.contains("/check") ? offers.indexOf("/check") : offers.size());
     }
 
     private List<String> offers() {

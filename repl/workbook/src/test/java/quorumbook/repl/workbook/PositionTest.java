@@ -65,17 +65,8 @@ class PositionTest {
     }
 
     @Test
-    void theFirstExperimentBeginsAgainUnlessItWasFinished() {
-        Lesson first = content.lesson(content.syllabus().first());
-
-        assertThat(Stream.of("step 0", "step 1", "position 1", "position 3", "step 2", "position end")
-                        .map(saved -> Position.stepIn(first, journal(first.id().toString(), "step 0", saved), true)))
-                .containsExactly(0, 0, 0, 0, 3, 3);
-    }
-
-    @Test
-    void everyStepOfTheLaterLessonsOpensAgainAtItself() {
-        for (LessonId id : content.syllabus().lessons().stream().skip(1).toList()) {
+    void everyStepOpensAgainAtItself() {
+        for (LessonId id : content.syllabus().lessons()) {
             List<Step> steps = Step.of(content.lesson(id));
             for (int step = 0; step < steps.size(); step++) {
                 ProgressSummary saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));

@@ -103,13 +103,19 @@ public final class InputDispatcher implements InputRunner {
 
     @Override
     public InputResult submit(String input) {
-        if (input.isBlank()) {
-            return InputResult.DONE;
-        }
+        return input.isBlank() ? InputResult.DONE : runAsInput(() -> dispatch(commands.session(), input.strip()));
+    }
+
+    /** Runs scripts that no command has asked for. */
+    public InputResult submit(Reply.Scripts scripts) {
+        return runAsInput(() -> runAll(scripts));
+    }
+
+    private InputResult runAsInput(Callable<InputResult> work) {
         AttemptSession session = commands.session();
         busyThread = Optional.of(Thread.currentThread());
         try {
-            InputResult turn = dispatchOrExplain(session, input.strip());
+            InputResult turn = runOrExplain(session, work);
             if (turn == InputResult.FAILED) {
                 session.typedLines().addFact(new Fact.Failed());
             }
@@ -121,10 +127,10 @@ public final class InputDispatcher implements InputRunner {
         }
     }
 
-    private InputResult dispatchOrExplain(AttemptSession session, String input) {
+    private InputResult runOrExplain(AttemptSession session, Callable<InputResult> work) {
         int interruptsBefore = interrupts.get();
         try {
-            return dispatch(session, input);
+            return work.call();
         } catch (InterruptedException e) {
             return showFailure(Span.warning("Stopped."));
         } catch (StartDeclinedException e) {

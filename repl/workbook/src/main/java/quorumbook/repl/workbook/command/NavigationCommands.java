@@ -61,7 +61,8 @@ final class NavigationCommands {
             return Reply.done(Page.of(Span.good("A clean cluster.")).then(addresses));
         }
         workbook.navigator().reset();
-        return Reply.done(Page.of(Span.good("The exercise starts again on a clean cluster, with the same values.")));
+        return Reply.done(Page.of(Span.good("The exercise starts again on a clean cluster, with the same values."))
+                .then(workbook.lesson().earlierExamples().announcement()));
     }
 
     static Reply retry(Workbook workbook) throws InterruptedException {

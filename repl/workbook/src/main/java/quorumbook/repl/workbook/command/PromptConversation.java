@@ -181,6 +181,9 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     }
 
     private InputResult runAndAdvanceOffer(String text, Function<String, InputResult> run) {
+        if (!ExampleReplay.prepareFor(text, workbook, dispatcher)) {
+            return InputResult.FAILED;
+        }
         OpenLesson lesson = workbook.lesson();
         lesson.edits().ifPresent(edits -> edits.beginText(text));
         AttemptSession session = workbook.session();

@@ -16,7 +16,7 @@ public record Examples(List<String> inputs, List<String> toTry) {
     }
 
     /** Whether the input is an example of this lesson, or some lines of one. Whitespace and semicolons are ignored. */
-    boolean contain(String input) {
+    public boolean contain(String input) {
         String wanted = compact(input);
         return inputs.stream()
                 .filter(example -> compact(example).contains(wanted))

@@ -1,0 +1,135 @@
+package quorumbook.repl.workbook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.page.Conversation;
+import quorumbook.repl.page.Conversation.InputResult;
+import quorumbook.repl.runtime.AppContext;
+import quorumbook.repl.workbook.command.PromptConversation;
+
+/** Resumes a lesson at each part, and takes the offered input, as the blue button does, until the lesson ends. */
+class ResumedLessonsIT {
+    private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
+    private static final CourseContent COURSE = CourseContent.in(HOME);
+    private static final Duration HANG = Duration.ofMinutes(4);
+
+    @TempDir
+    Path folder;
+
+    private AppContext app;
+
+    private record Outcome(int step, String example, InputResult result) {}
+
+    @BeforeEach
+    void begin() {
+        app = AppContext.begin(new Places(HOME, folder, folder), RuntimeChoice.PROCESSES);
+    }
+
+    @AfterEach
+    void end() {
+        app.close();
+    }
+
+    static List<LessonId> lessons() {
+        String chosen = System.getProperty("lab", "");
+        return COURSE.syllabus().lessons().stream()
+                .filter(id -> chosen.contains("/")
+                        ? List.of(chosen.split(",")).contains(id.toString())
+                        : COURSE.lab(id).isEmpty() || COURSE.syllabus().core().contains(id))
+                .toList();
+    }
+
+    @Test
+    @Tag("ci")
+    void kafkasIntroductionCanBeResumedAtEveryPart() throws IOException {
+        eachExampleEndsAsInOneSitting(LessonId.of("kafka/introduction"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void eachExampleEndsAsInOneSitting(LessonId id) throws IOException {
+        List<Outcome> oneSitting = resumeAndFinish(id, 0);
+        for (int step = 1; step < Step.of(COURSE.lesson(id)).size(); step++) {
+            int resumed = step;
+            List<Outcome> outcomes = resumeAndFinish(id, resumed);
+            int first = outcomes.isEmpty()
+                    ? resumed
+                    : Math.min(resumed, outcomes.get(0).step());
+            assertThat(outcomes)
+                    .as("%s from part %s", id, resumed + 1)
+                    .containsExactlyElementsOf(oneSitting.stream()
+                            .filter(each -> each.step() >= first)
+                            .toList());
+        }
+    }
+
+    private List<Outcome> resumeAndFinish(LessonId id, int step) throws IOException {
+        Journal journal = Journal.at(Files.createTempDirectory(folder, "data").resolve("journal"));
+        journal.append(ProgressSummary.entry("opened", id.toString(), "1"));
+        journal.append(ProgressSummary.entry("step", id.toString(), Integer.toString(step)));
+        journal.append(ProgressSummary.entry("position", id.toString(), Position.of(Step.of(COURSE.lesson(id)), step)));
+        // The screen is attended, so a consumer waits for records as long as it does for a learner.
+        CapturingScreen screen = new CapturingScreen("n");
+        try (Workbook workbook = new Workbook(app, COURSE, screen, Optional.of(journal), () -> 1, app::clusters);
+                PromptConversation prompt = new PromptConversation(workbook)) {
+            String opening = workbook.navigator().resume().plainText();
+            List<Outcome> outcomes = assertTimeoutPreemptively(HANG, () -> finish(workbook, prompt), screen::text);
+            assertThat(screen.text().contains("You are back at part"))
+                    .as(opening)
+                    .isEqualTo(opening.contains("first returns to the prediction"));
+            if (opening.contains("will run before your next line")) {
+                assertThat(screen.text()).containsOnlyOnce("The earlier examples have run");
+            }
+            return outcomes;
+        }
+    }
+
+    private static List<Outcome> finish(Workbook workbook, PromptConversation prompt) {
+        Reading reading = workbook.lesson().reading();
+        List<Outcome> outcomes = new ArrayList<>();
+        while (true) {
+            int step = reading.step();
+            String offered = prompt.suggestedInput().orElseThrow();
+            if (Conversation.needsMore(offered)) {
+                String question = offered.split(" ", -1)[1];
+                AttemptSession session = workbook.session();
+                prompt.submitAll(offered
+                        + session.lab().exampleAnswer(session.given(), question).orElseThrow());
+                assertThat(reading.step() < step
+                                || session.answerThatCounts(question).isPresent())
+                        .as("the prediction %s counts", question)
+                        .isTrue();
+            } else if (!offered.equals("/next") && !reading.isAtTask()) {
+                InputResult result = prompt.submitAll(offered);
+                if (reading.step() == step) {
+                    outcomes.add(new Outcome(step, offered, result));
+                }
+            } else if (step < reading.stepCount() - 1) {
+                prompt.submitAll("/next");
+            } else {
+                return outcomes;
+            }
+        }
+    }
+}
