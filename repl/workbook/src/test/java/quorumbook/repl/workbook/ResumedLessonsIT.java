@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.AttemptSession;
@@ -33,6 +34,7 @@ class ResumedLessonsIT {
     private static final Path HOME = Path.of(System.getProperty("quorumbook.home"));
     private static final CourseContent COURSE = CourseContent.in(HOME);
     private static final Duration HANG = Duration.ofMinutes(4);
+    private static final int END = Integer.MAX_VALUE;
 
     @TempDir
     Path folder;
@@ -69,10 +71,10 @@ class ResumedLessonsIT {
     @ParameterizedTest
     @MethodSource("lessons")
     void eachExampleEndsAsInOneSitting(LessonId id) throws IOException {
-        List<Outcome> oneSitting = resumeAndFinish(id, 0);
+        List<Outcome> oneSitting = resume(journalAt(id, 0), END);
         for (int step = 1; step < Step.of(COURSE.lesson(id)).size(); step++) {
             int resumed = step;
-            List<Outcome> outcomes = resumeAndFinish(id, resumed);
+            List<Outcome> outcomes = resume(journalAt(id, resumed), END);
             int first = outcomes.isEmpty()
                     ? resumed
                     : Math.min(resumed, outcomes.get(0).step());
@@ -84,31 +86,52 @@ class ResumedLessonsIT {
         }
     }
 
-    private List<Outcome> resumeAndFinish(LessonId id, int step) throws IOException {
+    /** Unlike a new journal, this one leads to stored definitions and to the offer of {@code /restore}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"zookeeper/java-lambdas", "zookeeper/first-watch", "zookeeper/java-client"})
+    void aRestartAfterEachPartChangesNoOutcome(String lesson) throws IOException {
+        LessonId id = LessonId.of(lesson);
+        Journal journal = journalAt(id, 0);
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int step = 1; step <= Step.of(COURSE.lesson(id)).size(); step++) {
+            outcomes.addAll(resume(journal, step));
+        }
+
+        assertThat(outcomes)
+                .filteredOn(each -> !each.example().equals("/restore"))
+                .containsExactlyElementsOf(resume(journalAt(id, 0), END));
+    }
+
+    private Journal journalAt(LessonId id, int step) throws IOException {
         Journal journal = Journal.at(Files.createTempDirectory(folder, "data").resolve("journal"));
         journal.append(ProgressSummary.entry("opened", id.toString(), "1"));
         journal.append(ProgressSummary.entry("step", id.toString(), Integer.toString(step)));
         journal.append(ProgressSummary.entry("position", id.toString(), Position.of(Step.of(COURSE.lesson(id)), step)));
+        return journal;
+    }
+
+    private List<Outcome> resume(Journal journal, int untilStep) {
         // The screen is attended, so a consumer waits for records as long as it does for a learner.
         CapturingScreen screen = new CapturingScreen("n");
         try (Workbook workbook = new Workbook(app, COURSE, screen, Optional.of(journal), () -> 1, app::clusters);
                 PromptConversation prompt = new PromptConversation(workbook)) {
             String opening = workbook.navigator().resume().plainText();
-            List<Outcome> outcomes = assertTimeoutPreemptively(HANG, () -> finish(workbook, prompt), screen::text);
+            List<Outcome> outcomes =
+                    assertTimeoutPreemptively(HANG, () -> follow(workbook, prompt, untilStep), screen::text);
             assertThat(screen.text().contains("You are back at part"))
                     .as(opening)
                     .isEqualTo(opening.contains("first returns to the prediction"));
-            if (opening.contains("will run before your next line")) {
+            if (opening.contains("will run before your next line") && !outcomes.isEmpty()) {
                 assertThat(screen.text()).containsOnlyOnce("The earlier examples have run");
             }
             return outcomes;
         }
     }
 
-    private static List<Outcome> finish(Workbook workbook, PromptConversation prompt) {
+    private static List<Outcome> follow(Workbook workbook, PromptConversation prompt, int untilStep) {
         Reading reading = workbook.lesson().reading();
         List<Outcome> outcomes = new ArrayList<>();
-        while (true) {
+        while (reading.step() < untilStep) {
             int step = reading.step();
             String offered = prompt.suggestedInput().orElseThrow();
             if (Conversation.needsMore(offered)) {
@@ -128,8 +151,9 @@ class ResumedLessonsIT {
             } else if (step < reading.stepCount() - 1) {
                 prompt.submitAll("/next");
             } else {
-                return outcomes;
+                break;
             }
         }
+        return outcomes;
     }
 }
