@@ -34,7 +34,7 @@ class JobsIT extends AtThePrompt {
                 .contains("Job 1 runs", "present values: cup.");
         await("[1] reported: [tea]/made22milk");
 
-        String object = type("new Object()").strip().split(" ")[0];
+        String object = type("new Object()").replaceFirst("(?s).*?(\\S+) ==>.*", "$1");
         assertThat(type("report(\"o\", " + object + ") &")).contains("cannot get the value of " + object);
     }
 
