@@ -134,17 +134,13 @@ class ResumedLessonsIT {
         while (reading.step() < untilStep) {
             int step = reading.step();
             String offered = prompt.suggestedInput().orElseThrow();
-            if (Conversation.needsMore(offered)) {
-                String question = offered.split(" ", -1)[1];
-                AttemptSession session = workbook.session();
-                prompt.submitAll(offered
-                        + session.lab().exampleAnswer(session.given(), question).orElseThrow());
-                assertThat(reading.step() < step
-                                || session.answerThatCounts(question).isPresent())
-                        .as("the prediction %s counts", question)
-                        .isTrue();
-            } else if (!offered.equals("/next") && !reading.isAtTask()) {
-                InputResult result = prompt.submitAll(offered);
+            // A prediction stays on offer if it needs work that the text leaves to the learner.
+            boolean isRepeated = outcomes.contains(new Outcome(step, offered, InputResult.FAILED))
+                    && Conversation.needsMore(offered);
+            if (!offered.equals("/next") && !reading.isAtTask() && !isRepeated) {
+                InputResult result = Conversation.needsMore(offered)
+                        ? predict(workbook, prompt, offered)
+                        : prompt.submitAll(offered);
                 if (reading.step() == step) {
                     outcomes.add(new Outcome(step, offered, result));
                 }
@@ -155,5 +151,14 @@ class ResumedLessonsIT {
             }
         }
         return outcomes;
+    }
+
+    /** Fails unless the answer counts. */
+    private static InputResult predict(Workbook workbook, PromptConversation prompt, String offered) {
+        String question = offered.split(" ", -1)[1];
+        AttemptSession session = workbook.session();
+        prompt.submitAll(
+                offered + session.lab().exampleAnswer(session.given(), question).orElseThrow());
+        return session.answerThatCounts(question).isPresent() ? InputResult.DONE : InputResult.FAILED;
     }
 }
