@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Trouble;
@@ -122,6 +123,11 @@ public final class CommandLineTools {
         } finally {
             kafkaIsRunning = false;
         }
+    }
+
+    /** See {@link Pipes#setListener}. */
+    public void setListener(Consumer<String> listener) {
+        pipes.setListener(listener);
     }
 
     /** The background jobs. Only the interactive prompt may use them, because a job may write files on this machine. */

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -12,7 +12,14 @@ import java.util.stream.Stream;
 public final class MutedScreen implements Screen {
     private final Screen screen;
     private volatile boolean muted;
-    private volatile Optional<Consumer<String>> textListener = Optional.empty();
+    private volatile Optional<BiConsumer<Kind, String>> textListener = Optional.empty();
+
+    /** How a text was shown. What a program prints is always a stream. */
+    public enum Kind {
+        PAGE,
+        EVENT,
+        STREAM
+    }
 
     public MutedScreen(Screen screen) {
         this.screen = screen;
@@ -29,14 +36,14 @@ public final class MutedScreen implements Screen {
     }
 
     /** Sets a listener that receives the English text of later output, on the thread that shows the output. */
-    public void setTextListener(Optional<Consumer<String>> next) {
+    public void setTextListener(Optional<BiConsumer<Kind, String>> next) {
         textListener = next;
     }
 
-    private void unlessMuted(Runnable showing, Supplier<String> text) {
+    private void unlessMuted(Runnable showing, Kind kind, Supplier<String> text) {
         unlessMuted(() -> {
             showing.run();
-            textListener.ifPresent(each -> each.accept(text.get()));
+            textListener.ifPresent(each -> each.accept(kind, text.get()));
         });
     }
 
@@ -48,17 +55,17 @@ public final class MutedScreen implements Screen {
 
     @Override
     public void show(Page page) {
-        unlessMuted(() -> screen.show(page), () -> page.plainText() + "\n");
+        unlessMuted(() -> screen.show(page), Kind.PAGE, () -> page.plainText() + "\n");
     }
 
     @Override
     public void stream(Stream stream, String text) {
-        unlessMuted(() -> screen.stream(stream, text), () -> text);
+        unlessMuted(() -> screen.stream(stream, text), Kind.STREAM, () -> text);
     }
 
     @Override
     public void showEvent(Page page) {
-        unlessMuted(() -> screen.showEvent(page), () -> page.plainText() + "\n");
+        unlessMuted(() -> screen.showEvent(page), Kind.EVENT, () -> page.plainText() + "\n");
     }
 
     @Override

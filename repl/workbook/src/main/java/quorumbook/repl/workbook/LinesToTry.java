@@ -42,9 +42,9 @@ public record LinesToTry(String markdown) {
      * @param text Markdown, which says what should happen
      */
     public record TryStep(String text, String lines) {
-        /** The code spans after the first "should" of an English text. Each must appear in the output of the lines. */
-        public List<String> expectedOutput() {
-            return CodeSpans.in(text.replaceFirst("(?s).*?(should|$)", "")).toList();
+        /** The text must be English. */
+        public List<ExpectedText> expectations() {
+            return ExpectedText.in(text, lines);
         }
     }
 

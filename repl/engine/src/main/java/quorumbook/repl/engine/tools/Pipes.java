@@ -18,6 +18,7 @@ public final class Pipes implements Output {
     private final Output screen;
     private final ToolFiles files;
     private volatile Optional<FilterChain> filterChain = Optional.empty();
+    private volatile Consumer<String> listener = text -> {};
 
     /** Runs a tool to its end, and returns its exit status. */
     @FunctionalInterface
@@ -28,6 +29,11 @@ public final class Pipes implements Output {
     public Pipes(Output screen, ToolFiles files) {
         this.screen = screen;
         this.files = files;
+    }
+
+    /** The listener receives what the tools show. On the screen, that cannot be told from what a thread of the learner prints. */
+    public void setListener(Consumer<String> listener) {
+        this.listener = listener;
     }
 
     /**
@@ -59,7 +65,7 @@ public final class Pipes implements Output {
         List<LineFilter> filters =
                 pipeline.filters().stream().map(LineFilter::of).toList();
         if (pipeline.outputFile().isEmpty()) {
-            return filters.isEmpty() ? tool.run() : run(new FilterChain(filters, screen::out, whenSatisfied), tool);
+            return filters.isEmpty() ? tool.run() : run(new FilterChain(filters, this::show, whenSatisfied), tool);
         }
         String name = pipeline.outputFile().get().name();
         try (Writer file = name.equals("/dev/null")
@@ -106,12 +112,18 @@ public final class Pipes implements Output {
 
     @Override
     public void out(String text) {
-        filterChain.ifPresentOrElse(running -> running.accept(text), () -> screen.out(text));
+        filterChain.ifPresentOrElse(running -> running.accept(text), () -> show(text));
+    }
+
+    private void show(String text) {
+        screen.out(text);
+        listener.accept(text);
     }
 
     @Override
     public void err(String text) {
         screen.err(text);
+        listener.accept(text);
     }
 
     @Override
@@ -132,11 +144,13 @@ public final class Pipes implements Output {
     @Override
     public void event(String sentence) {
         screen.event(sentence);
+        listener.accept(sentence + "\n");
     }
 
     @Override
     public void connectionEvent(String sentence) {
         screen.connectionEvent(sentence);
+        listener.accept(sentence + "\n");
     }
 
     /** One pipeline's filters. Text arrives on the thread that reads from the tool's JVM, so a failure is saved and thrown at the end. */

@@ -25,6 +25,7 @@ import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.page.Tone;
+import quorumbook.repl.workbook.ExpectedText;
 import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.LinesToTry.TryStep;
 import quorumbook.repl.workbook.Workbook;
@@ -107,7 +108,7 @@ final class TryRun implements Reply.Scripts {
                 .markdown(translatedSteps.get(step).text())
                 .build());
         output = Optional.of(new StepOutput(
-                englishSteps.get(step).expectedOutput(), program.file().name()));
+                englishSteps.get(step).expectations(), program.file().name()));
         return englishSteps.get(step).lines();
     }
 
@@ -141,7 +142,8 @@ final class TryRun implements Reply.Scripts {
         // Do not scan the echo of the input, because it may itself contain the expected text.
         screen.setTextListener(Optional.empty());
         screen.show(Page.builder().verbatim(Tone.CODE, input).build());
-        screen.setTextListener(output.map(each -> each));
+        screen.setTextListener(output.map(step -> step::shown));
+        output.ifPresent(step -> session.interpreters().tools().setListener(step::printedByTool));
         hasFailed |= run.get() == InputResult.FAILED;
         return hasFailed ? InputResult.FAILED : InputResult.DONE;
     }
@@ -159,17 +161,28 @@ final class TryRun implements Reply.Scripts {
             }
         } finally {
             screen.setTextListener(Optional.empty());
+            session.interpreters().tools().setListener(text -> {});
         }
         if (step.failingLine().isPresent()) {
             showException(step.failingLine().getAsInt());
-        } else if (!hasFailed && !step.missingTexts().isEmpty()) {
-            screen.show(Page.of(Span.warning(
-                    Message.of("The lesson expects this, and it has not appeared: {0}", step.missingTexts()))));
+        } else if (!hasFailed && !step.missing().isEmpty()) {
+            step.missing().forEach(each -> screen.show(Page.of(Span.warning(missingMessage(each)))));
         } else if (!hasFailed && !step.expectedTexts().isEmpty()) {
             screen.show(Page.of(
                     Span.good(Message.of("The output has what the lesson expects: {0}", step.expectedTexts()))));
         }
-        hasFailed |= step.failingLine().isPresent() || !step.missingTexts().isEmpty();
+        hasFailed |= step.failingLine().isPresent() || !step.missing().isEmpty();
+    }
+
+    private static String missingMessage(ExpectedText missing) {
+        return switch (missing.source()) {
+            case TOOL ->
+                Message.of("The lesson expects this from the servers, and it has not come: {0}", missing.text());
+            case RESULT ->
+                Message.of("The lesson expects this result, and the call has not returned it: {0}", missing.text());
+            case REPORT -> Message.of("The lesson expects this in a report, and it has not come: {0}", missing.text());
+            case ANY -> Message.of("The lesson expects this, and it has not appeared: {0}", missing.text());
+        };
     }
 
     private void awaitJobs(StepOutput step) throws InterruptedException {
@@ -177,7 +190,7 @@ final class TryRun implements Reply.Scripts {
         try {
             Eventually.holds(
                     screen.isAttended() ? WAIT_AT_PROMPT : WAIT_IN_SCRIPT,
-                    () -> step.missingTexts().isEmpty() || step.failingLine().isPresent() || !hasJobs());
+                    () -> step.missing().isEmpty() || step.failingLine().isPresent() || !hasJobs());
         } finally {
             screen.idle();
         }

@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,11 +25,18 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.LinesToTry;
+import quorumbook.repl.workbook.program.ProgramFile;
 
 /** Runs the section "Try your program" of each lesson with {@code /try}. {@code -Dlessons=PATTERN} chooses among the lessons. */
 class LinesToTryIT extends AtThePrompt {
     private static final String TOO_NOISY = "the machine is too noisy";
     private static final String FOLLOW = "follow(given(\"price\")) &";
+
+    private static final Pattern METHOD = Pattern.compile("(?m)^(\\w+)[^=(;\\n]* \\w+\\([^{;]*\\{");
+    private static final String ONLY_PRINTED = "only printed";
+
+    /** The lines of these steps report it themselves, whatever the program does. */
+    private static final List<String> REPORTED_BY_THE_LESSON = List.of("ms for all", "total 100");
 
     static Stream<String> tasks() {
         CourseContent content = CourseContent.in(HOME);
@@ -56,6 +67,44 @@ class LinesToTryIT extends AtThePrompt {
         assertThat(workbook.session().typedLines().all()).isEmpty();
 
         tryModelAnswer(lesson);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tasks")
+    void aProgramThatOnlyPrintsTheExpectedTextsGetsNoGreenStep(String lesson) throws Exception {
+        type("/goto " + lesson);
+        ProgramFile file = workbook.openProgram().orElseThrow().file();
+        AtomicFiles.write(file.path(), onlyPrinting(file.read().text()));
+
+        CompletableFuture<InputResult> run =
+                CompletableFuture.supplyAsync(() -> dialogue.submit("/try"), task -> new Thread(task).start());
+        Eventually.holds(Duration.ofMinutes(5), () -> {
+            // The run would wait two minutes for a job that has nothing more to print.
+            if (screen.text().contains("The call has returned") || screen.text().contains("reported: picked")) {
+                workbook.session().interpreters().tools().jobs().stopAll();
+            }
+            return run.isDone();
+        });
+
+        assertThat(run).isDone();
+        assertThat(screen.text()).contains(ONLY_PRINTED);
+        assertThat(screen.text().lines().filter(line -> line.contains("has what the lesson expects")))
+                .as(screen.text())
+                .allMatch(line -> REPORTED_BY_THE_LESSON.stream().anyMatch(line::endsWith));
+    }
+
+    /** Makes each method of the starter print all expected texts, also as results and reports, and return. */
+    private String onlyPrinting(String starter) {
+        String prints = lines().steps().stream()
+                .flatMap(step -> step.expectations().stream())
+                .map(each -> each.text().replace("\"", "\\\""))
+                .map(text -> "%s\\n$1 ==> %s\\nreported: %s\\n".formatted(text, text, text))
+                .collect(Collectors.joining("", "System.out.print(\"" + ONLY_PRINTED + "\\n", "\");"));
+        return METHOD.matcher(starter).replaceAll(method -> {
+            String value = Map.of("void", "", "boolean", "false", "int", "0", "Map", "Map.of()")
+                    .getOrDefault(method.group(1), "null");
+            return Matcher.quoteReplacement("%s if (true) { %s return %s; }".formatted(method.group(), prints, value));
+        });
     }
 
     /** Stops the run when it shows that text, or after some seconds. A stop must do no harm at any moment. */
@@ -112,8 +161,12 @@ class LinesToTryIT extends AtThePrompt {
                   zk.setData(path, "142".getBytes(), -1);
                 }
                 """);
-        assertThat(type("/try")).contains("has not appeared: 42").doesNotContain("Step 2");
+        assertThat(type("/try"))
+                .contains("from the servers, and it has not come: 42")
+                .doesNotContain("Step 2");
         assertThat(type("/try 3")).contains("Step 3 of 3", "142").doesNotContain("Step 1");
+        AtomicFiles.write(file, "void increment(String path) {\n    System.out.println(42);\n}\n");
+        assertThat(type("/try")).contains("has not come: 42").doesNotContain("Step 2");
         assertThat(type("/try 4")).contains("from 1 to 3");
     }
 
