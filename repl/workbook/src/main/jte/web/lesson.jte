@@ -13,7 +13,7 @@
                 @elseif(item.field().isPresent())
                     @template.web.prediction(item, item.field().get())
                 @else
-                    <div id="${item.slot()}">$unsafe{item.html()}</div>
+                    <div id="${item.slot()}" data-outcome="${item.outcome().map(Enum::name).orElse(null)}">$unsafe{item.html()}</div>
                 @endif@endfor
             </div>
         @endfor

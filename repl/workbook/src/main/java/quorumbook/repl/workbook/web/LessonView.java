@@ -30,9 +30,15 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
      * @param slot the id of the HTML element for this block of the lesson
      * @param html already escaped
      * @param entry the transcript entry of the block's last run
+     * @param outcome present for an ungraded prediction whose examples have run
      */
     public record Item(
-            String slot, String html, boolean isExample, Optional<Field> field, Optional<Transcript.Entry> entry) {}
+            String slot,
+            String html,
+            boolean isExample,
+            Optional<Field> field,
+            Optional<Transcript.Entry> entry,
+            Optional<GuessOutcome> outcome) {}
 
     /**
      * The input field of a prediction.
@@ -63,7 +69,8 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
                 htmlOfLastRun(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
                 block instanceof Block.Run,
                 block instanceof Block.Predict question ? field(lesson, question.id()) : Optional.empty(),
-                Optional.ofNullable(bySlot.get(slot(attempt, block))));
+                Optional.ofNullable(bySlot.get(slot(attempt, block))),
+                GuessOutcome.of(block, lesson.content(), example -> bySlot.get(slot(attempt, example))));
         Reading reading = lesson.reading();
         List<List<Item>> parts = reading.stepsRead().stream()
                 .map(step -> step.blocks().stream()

@@ -1,7 +1,7 @@
 // @ts-check
 // Runs the lesson's examples, and scrolls to the part that is being read.
 
-import { byId, hasChanged, onUpdate, workbook } from './page.js';
+import { byId, hasChanged, onUpdate, stored, workbook } from './page.js';
 import { refusesClick, send } from './send.js';
 
 /**
@@ -75,7 +75,16 @@ function showOutput(block) {
   block.lastElementChild?.scrollIntoView({ block: 'nearest' });
 }
 
+/** Each option of an ungraded prediction, with the key under which the prediction's guess is stored. */
+const guessOptions = () => [...byId('lesson').querySelectorAll('.guess')].flatMap(guess =>
+  [...guess.querySelectorAll('input')].map((input, index) => ({ input, key: `guess ${guess.parentElement?.id}`, choice: `${index}` })));
+
+byId('lesson').addEventListener('change', () => {
+  for (const { input, key, choice } of guessOptions()) if (input.checked) stored(key, choice);
+});
+
 onUpdate(() => {
+  for (const { input, key, choice } of guessOptions()) input.checked ||= stored(key) === choice;
   if (hasChanged('part', workbook.place)) {
     followed = undefined;
     // The same update may change the view, and with it the width of the text.

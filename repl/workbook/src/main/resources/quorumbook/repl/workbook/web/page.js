@@ -46,6 +46,20 @@ export function element(tag, ...children) {
   return created;
 }
 
+/**
+ * Keeps a text across a reload. A browser that blocks cookies also refuses its storage.
+ * @param {string} key
+ * @param {string} [text] replaces the stored one
+ */
+export function stored(key, text) {
+  try {
+    if (text !== undefined) sessionStorage.setItem(key, text);
+    return sessionStorage.getItem(key) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** What the last update had. */
 const seen = new Map();
 
