@@ -1,6 +1,8 @@
 // @ts-check
 // Lets the learner move the lines between the panels. The style sheets arrange them, and each arrangement keeps its own sizes.
 
+import { stored } from './page.js';
+
 const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 const SMALLEST_PIXELS = 130;
 const KEY_PIXELS = 24;
@@ -71,6 +73,7 @@ class Divider {
   /** @param {string} tracks empty for those of the style sheet */
   choose(tracks) {
     chosen.set(this.arrangement, tracks);
+    stored(this.arrangement, tracks);
     this.place();
   }
 
@@ -83,7 +86,7 @@ class Divider {
 
   place() {
     const { element, axis, after } = this;
-    main.style.setProperty(axis.tracks, chosen.get(this.arrangement) ?? '');
+    main.style.setProperty(axis.tracks, chosen.get(this.arrangement) ?? stored(this.arrangement) ?? '');
     const [before, behind] = this.sizes.slice(after - 1);
     element.hidden = !(getComputedStyle(main).display === 'grid' && before > 0 && behind > 0);
     if (element.hidden) return;

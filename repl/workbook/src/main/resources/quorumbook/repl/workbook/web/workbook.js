@@ -105,10 +105,15 @@ async function run(control, line) {
   if (control instanceof HTMLFormElement && !slot) focusInput();
 }
 
-/** @param {HTMLButtonElement} button */
-function press(button) {
+/**
+ * @param {HTMLButtonElement} button
+ * @param {boolean} isRepeat true after the first click of a double click
+ */
+function press(button, isRepeat) {
   const { slot, line, answer, request: path, dialog, view, frame } = button.dataset;
   if (button.id === 'main' && (refusesClick() || leadOn())) return;
+  // By now, the button may offer the next part's example, which the learner has not seen.
+  if (isRepeat && (slot || line)) return;
   if (slot) goOnWith(slot);
   else if (line) run(button, line);
   else if (button.matches('.template')) suggest(button.previousElementSibling?.textContent ?? '');
@@ -120,11 +125,11 @@ function press(button) {
   else if (frame && !button.closest('#stage')) visit('cluster');
 }
 
-document.addEventListener('click', ({ target }) => {
+document.addEventListener('click', ({ target, detail }) => {
   if (!(target instanceof Element)) return;
   const button = target.closest('button');
   if (button) {
-    press(button);
+    press(button, detail > 1);
   } else if (target.closest('.suggestion') && getSelection()?.isCollapsed) {
     target.closest('dialog')?.close();
     const command = target.closest('.suggestion')?.textContent ?? '';
@@ -161,6 +166,11 @@ document.addEventListener('keydown', event => {
   if (example) goOnWith(example.id);
   else if (hasDraft() && document.activeElement?.closest('#input')) byId('enter').click();
   else if (byId('check').offsetParent) send('/check', 'clicked');
+}, { capture: true });
+
+// An Enter that is held down would run one example after the other.
+document.addEventListener('keydown', event => {
+  if (event.repeat && event.key === 'Enter' && !event.shiftKey && document.activeElement?.closest('#main, #input')) event.preventDefault();
 }, { capture: true });
 
 // Lessons say that Ctrl-C stops an example, and the focus is then on its button.

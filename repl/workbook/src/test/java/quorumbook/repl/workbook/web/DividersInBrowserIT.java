@@ -31,6 +31,9 @@ class DividersInBrowserIT extends PageInBrowser {
         press("ArrowUp");
         awaitAbout("cluster.offsetHeight", height - 24);
         assertNoErrorsOrForeignRequests();
+
+        reload();
+        awaitAbout("cluster.offsetHeight", height - 24);
     }
 
     private void mouse(String type, int x) {

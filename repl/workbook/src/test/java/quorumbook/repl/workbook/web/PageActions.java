@@ -77,6 +77,11 @@ public interface PageActions {
 
     /** Clicks with the mouse, so the element must be visible and on top. */
     default void clickOn(String selector) {
+        clickOn(selector, 1);
+    }
+
+    /** @param count 2 for the second click of a double click */
+    default void clickOn(String selector, int count) {
         // The page scrolls in the frames after an update, so a position that is read at once may be outdated by the
         // click.
         var box = browser().value("""
@@ -96,7 +101,7 @@ public interface PageActions {
             browser()
                     .ask(
                             "Input.dispatchMouseEvent",
-                            Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", 1));
+                            Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", count));
         }
     }
 
@@ -118,6 +123,11 @@ public interface PageActions {
                         "window.isDrawn = false; requestAnimationFrame(() => requestAnimationFrame(() => isDrawn = true))");
         await("isDrawn");
         return browser().value("document.body.dataset.next").asString();
+    }
+
+    default void reload() throws InterruptedException {
+        browser().navigateBy(() -> browser().ask("Page.reload", Map.of()));
+        await("document.body?.dataset.mode === 'live'");
     }
 
     /** Replaces the editor's text, as a paste does. */

@@ -1,0 +1,85 @@
+package quorumbook.repl.workbook.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The first lesson, as a beginner uses it. */
+class FirstStepsInBrowserIT extends PageInBrowser {
+    private static final String READ = "[aria-current].part > .example:last-child button";
+
+    @BeforeEach
+    void openLesson() throws InterruptedException {
+        workbook.navigator().open(workbook.content().syllabus().first());
+        showPage();
+    }
+
+    @Test
+    void aGuessIsJudgedOnlyByWhatTheExamplePrintedAndSurvivesAReload() throws Exception {
+        type("/next");
+        awaitText(".guess", "Guess if you like");
+        clickOn(".guess label:nth-of-type(2)");
+
+        runExample(READ);
+
+        awaitText("#lesson", "Node does not exist");
+        assertThat(text(".guess")).contains("not judged").doesNotContain("That is");
+        type("zk create /order paid");
+        runExample(READ);
+        await(element(".guess") + ".innerText.includes('That is not it')");
+        reload();
+        await(element(".guess") + ".innerText.includes('That is not it')");
+        assertThat(text(".guess")).doesNotContain("not judged");
+    }
+
+    @Test
+    void aDoubleClickOnNextDoesNotKillTheLeader() throws Exception {
+        runExample(".example button");
+        readOn();
+        clickOn("#main");
+        assertThat(runClick()).isEqualTo("/next");
+        await("main.dataset.line === '/kill leader'");
+        readOn();
+
+        clickOn("#main", 2);
+
+        clickOn("[data-line='/skip']");
+        assertThat(takeClick()).isEqualTo("/skip");
+    }
+
+    @Test
+    void aSmallWindowHasRoomForTheLessonAndAMenuMovesNothingOverOtherPanels() throws Exception {
+        runExample(".example button");
+        awaitText("#tree", "paid");
+
+        picture("first-steps-small", "light", 1024, 700);
+
+        assertThat(browser.value("lesson.offsetWidth * lesson.offsetHeight").asInt())
+                .isGreaterThan(1024 * 700 / 3);
+        await("tree.getBoundingClientRect().bottom <= cluster.getBoundingClientRect().bottom + 1");
+        clickOn("#zk1 summary");
+        picture("first-steps-menu", "light", 1024, 700);
+        picture("first-steps-low", "light", 1024, 520);
+        await("details.getBoundingClientRect().bottom <= cluster.getBoundingClientRect().bottom + 1");
+    }
+
+    @Test
+    void fiveServersShowTheirWholeZxidsInASmallWindow() throws Exception {
+        type("/play zookeeper --servers 5\nzk create /a");
+        clickOn("nav [data-view=cluster]");
+        awaitText("#zk5", "0x1");
+        browser.value("document.body.dataset.view = 'lesson'; lesson.hidden = false");
+
+        picture("five-servers-small", "light", 1024, 700);
+
+        await("[...document.querySelectorAll('.fact')].every(fact => fact.scrollWidth <= fact.clientWidth)");
+    }
+
+    private void runExample(String button) throws InterruptedException {
+        await("!('busy' in heading.dataset)");
+        clickOn(button);
+        dialogue.submit(takeClick());
+        await(element(button) + ".parentElement.querySelector('.output') && !('busy' in heading.dataset)");
+    }
+}
