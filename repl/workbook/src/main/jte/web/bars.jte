@@ -1,6 +1,7 @@
+@import quorumbook.labs.text.Texts
 @import quorumbook.repl.workbook.web.TopicsView
-@param java.util.List<TopicsView.Bar> bars
-@for(TopicsView.Bar bar : bars)
+@param TopicsView.Block block
+@for(TopicsView.Bar bar : block.bars())
     <div class="replica ${bar.style()}">
         <code title="${bar.name()}"><bdi>${bar.name()}</bdi></code>
         <span class="status">${bar.status()}</span>
@@ -8,3 +9,4 @@
         <small>${bar.numbers()}</small>
     </div>
 @endfor
+@if(block.hiddenGroups() > 0)<p class="note">${Texts.of("Further groups that are not shown: {0}", block.hiddenGroups())}</p>@endif

@@ -13,6 +13,6 @@
             <small>${Texts.of("no records")}</small>
         @endfor
     @endfor
-    @template.web.bars(block.bars())
+    @template.web.bars(block)
     @if(!block.bars().isEmpty() && groupAge.stale())<p class="note">${Texts.of("Groups:")} @template.web.age(groupAge)</p>@endif
 </div>

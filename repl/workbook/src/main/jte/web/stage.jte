@@ -32,6 +32,7 @@
                 @else
                     <li class="note">${Texts.of("Nothing has happened yet.")}</li>
                 @endfor
+                @if(stage.mayOmitEvents())<li class="note">${Texts.of("Only the latest events are listed. Click the last one to see earlier ones.")}</li>@endif
             </ol>
         </section>
     </div>

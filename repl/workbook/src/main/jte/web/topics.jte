@@ -3,7 +3,7 @@
 @import quorumbook.repl.workbook.web.TopicsView
 @param TopicsView topics
 <section id="topics" class="panel" aria-label="${Texts.of("Partitions")}" style="--brokers: ${topics.table().brokers().size()}">
-    <div class="title"><h2>${Texts.of("Partitions")}</h2>@template.web.age(topics.age())</div>
+    <div class="title"><h2>${Texts.of("Partitions")}</h2><small>${Texts.of("without internal topics")}</small>@template.web.age(topics.age())</div>
     <p id="partition-summary" hidden="${!topics.table().hasReplication()}">@for(var sentence : topics.table().summary())<span class="${sentence.style()}">${sentence.text()}</span> @endfor</p>
     <div class="content" tabindex="0" role="group" aria-label="${Texts.of("Replicas and consumer groups")}">
         @for(int index = 0; index < topics.blocks().size(); index++)@if(!topics.table().hasReplication())

@@ -9,8 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.observe.Observation;
@@ -22,8 +25,6 @@ import quorumbook.repl.attempt.SessionReplicas;
 final class KafkaPoller {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Duration READING_BUDGET = Duration.ofMillis(200);
-    private static final int MAX_GROUPS = 8;
-    private static final int MAX_OFFSETS = 100;
     private static final int MAX_NAME = 80;
 
     private final Cluster cluster;
@@ -75,25 +76,22 @@ final class KafkaPoller {
         Admin client = admin();
         // List the groups first, because querying a group that does not exist would create the topic
         // __consumer_offsets.
-        List<String> groups = client.listGroups().all().get().stream()
-                .map(GroupListing::groupId)
-                .sorted()
-                .limit(MAX_GROUPS)
-                .toList();
+        Map<String, ListConsumerGroupOffsetsSpec> groups = client.listGroups().all().get().stream()
+                .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))
+                .collect(Collectors.toMap(
+                        GroupListing::groupId, any -> new ListConsumerGroupOffsetsSpec(), (one, same) -> one));
         List<GroupOffset> offsets = new ArrayList<>();
-        for (String group : groups) {
-            client.listConsumerGroupOffsets(group)
-                    .partitionsToOffsetAndMetadata()
-                    .get()
-                    .forEach((partition, committed) -> {
-                        if (committed != null) {
-                            offsets.add(new GroupOffset(
-                                    DisplayText.of(group, MAX_NAME), partition.toString(), committed.offset()));
-                        }
-                    });
-        }
+        client.listConsumerGroupOffsets(groups)
+                .all()
+                .get()
+                .forEach((group, byPartition) -> byPartition.forEach((partition, committed) -> {
+                    if (committed != null) {
+                        offsets.add(new GroupOffset(
+                                DisplayText.of(group, MAX_NAME), partition.toString(), committed.offset()));
+                    }
+                }));
         offsets.sort(Comparator.comparing(GroupOffset::partition).thenComparing(GroupOffset::group));
-        recording.groupsRead(offsets.stream().limit(MAX_OFFSETS).toList(), requestedAt);
+        recording.groupsRead(List.copyOf(offsets), requestedAt);
     }
 
     private synchronized Admin admin() {

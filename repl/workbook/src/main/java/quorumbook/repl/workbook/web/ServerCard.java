@@ -106,7 +106,9 @@ public record ServerCard(
         long led = partitions.get().shown().stream()
                 .filter(partition -> partition.leader().equals(OptionalInt.of(node.number())))
                 .count();
-        return List.of(Map.entry(Texts.of("leads"), DisplayText.count(led, "{0} partition", "{0} partitions")));
+        return List.of(Map.entry(
+                Texts.of("leads"),
+                Texts.of("{0} of {1} shown", led, partitions.get().shown().size())));
     }
 
     private static String role(ServerSight observation) {

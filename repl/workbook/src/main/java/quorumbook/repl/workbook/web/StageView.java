@@ -43,6 +43,10 @@ public record StageView(
     /** @param position "current" for an event of the shown past frame, "later" for a later event, and otherwise empty */
     public record EventLine(String key, long frame, String time, Caption caption, String position) {}
 
+    public boolean mayOmitEvents() {
+        return events.size() >= MAX_EVENTS;
+    }
+
     /** Empty until the servers are first observed. */
     static Optional<StageView> current(AttemptMonitor attempt, Mode mode) {
         List<Frame> frames = attempt.recording().frames();

@@ -19,13 +19,21 @@ public record TopicsView(
         Age age, Age groupAge, PartitionTable table, List<Block> blocks, String followed, String note) {
     private static final int FEW_PARTITIONS = 6;
     private static final int GRID_CHARACTERS = 45;
+    private static final int MAX_GROUPS = 8;
 
     /**
      * @param degraded whether the partition has no leader, or a replica is outside the ISR
      * @param bars a bar for each consumer group and, if there is no grid of records, for each replica
+     * @param hiddenGroups the number of further groups, which have no bar
      */
     public record Block(
-            String name, String leader, String isr, boolean degraded, Optional<LogGrid> grid, List<Bar> bars) {}
+            String name,
+            String leader,
+            String isr,
+            boolean degraded,
+            Optional<LogGrid> grid,
+            List<Bar> bars,
+            int hiddenGroups) {}
 
     /**
      * @param style CSS classes
@@ -79,11 +87,12 @@ public record TopicsView(
                 bars.add(hasReplication ? replicaBar(replica, leads, maxLogEnd) : logBar(replica, maxLogEnd));
             }
         }
-        for (GroupOffset group : groups) {
-            if (group.partition().equals(partition.name())) {
-                bars.add(groupBar(group, partition.highWatermark(), maxLogEnd));
-            }
-        }
+        List<GroupOffset> readers = groups.stream()
+                .filter(group -> group.partition().equals(partition.name()))
+                .toList();
+        readers.stream()
+                .limit(MAX_GROUPS)
+                .forEach(group -> bars.add(groupBar(group, partition.highWatermark(), maxLogEnd)));
         int inSync = partition.isr().size();
         return new Block(
                 partition.name(),
@@ -95,7 +104,8 @@ public record TopicsView(
                 Texts.of("ISR {0} of {1}", inSync, partition.replicas().size()),
                 partition.leader().isEmpty() || inSync < partition.replicas().size(),
                 grid,
-                bars);
+                bars,
+                Math.max(0, readers.size() - MAX_GROUPS));
     }
 
     private static LogGrid fitToWidth(LogGrid grid) {

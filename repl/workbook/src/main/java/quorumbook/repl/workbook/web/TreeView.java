@@ -46,6 +46,10 @@ public record TreeView(Age age, Optional<Age> watchAge, List<Line> lines, List<S
                 .forEach(watch -> notes.add(Texts.of(
                         "{0} is not in this tree, and is {1}.",
                         DisplayText.of(watch.getKey(), 2 * MAX_NAME), watchers(watch.getValue(), learnerSessions))));
+        if (watchesWithoutRow.size() > MAX_OTHER_WATCHES) {
+            notes.add(Texts.of(
+                    "Further watched paths that are not shown: {0}", watchesWithoutRow.size() - MAX_OTHER_WATCHES));
+        }
         if (watches.onChildren() > 0) {
             notes.add(Texts.of(
                     "{0}. ZooKeeper does not report on which znodes.",
