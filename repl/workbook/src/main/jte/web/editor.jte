@@ -9,7 +9,7 @@
         <p id="reason" role="alert" data-text-offline="${Texts.of("The workbook does not answer, so your text is only in this page. Download or copy it before you close the page.")}"></p>
         <button id="keep-mine" type="button" class="button">${Texts.of("Keep my text")}</button>
         <button id="keep-file" type="button" class="button">${Texts.of("Load the file")}</button>
-        <button id="download" type="button" class="button">${Texts.of("Download my text")}</button>
+        <button id="download" type="button" class="button" hidden>${Texts.of("Download my text")}</button>
     </div>
     <div id="editor"></div>
     <div id="phrases" hidden>

@@ -4,7 +4,7 @@
 @param boolean areEarlier
 !{var prompt = page.prompt();}
 @for(Transcript.Entry entry : areEarlier ? prompt.earlierEntries() : prompt.currentEntries())!{String id = "input-" + entry.id(); var listed = page.check().filter(each -> !areEarlier && each.replaces(entry)); boolean isListed = listed.isPresent();}@if(page.sent().isUnchanged(id, areEarlier, entry, listed, prompt.openOptions(entry)))<div id="${id}" data-unchanged></div>@else
-    <div id="${id}" data-state="${entry.state()}" data-listed="${isListed}" data-run="${entry.isRun()}" data-in-lesson="${!areEarlier && !entry.slot().isEmpty()}">
+    <div id="${id}" data-state="${entry.state()}" data-listed="${isListed}" data-older="${entry.isOlder()}" data-run="${entry.isRun()}" data-in-lesson="${!areEarlier && !entry.slot().isEmpty()}">
         @if(!entry.input().isEmpty())<pre class="typed"><code>${entry.input()}</code></pre>@endif
         @if(isListed)
             @template.web.check(listed.get())

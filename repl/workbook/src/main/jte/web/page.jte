@@ -80,9 +80,11 @@
     @template.web.dividers()
 </main>
 <div id="offline" class="banner" role="alert">
-    <p data-for="silence"><strong>${Texts.of("The workbook does not answer.")}</strong> ${Texts.of("This page keeps trying. If Quorumbook has ended, your progress is saved. To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
-    <p data-for="workbook-ended"><strong>${Texts.of("Quorumbook has ended. Your progress is saved.")}</strong> ${Texts.of("To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
+    <p data-for="silence"><strong>${Texts.of("The workbook does not answer.")}</strong> ${Texts.of("This page keeps trying. If Quorumbook has ended, run this in a terminal to continue in a new page:")} <code>${Platform.LAUNCHER} --web</code></p>
+    <p data-for="workbook-ended"><strong>${Texts.of("Quorumbook has ended.")}</strong> ${Texts.of("To continue in a new page, run this in a terminal:")} <code>${Platform.LAUNCHER} --web</code></p>
     <p data-for="page-ended"><strong>${Texts.of("The page has ended.")}</strong> ${Texts.of("Type /web at Quorumbook's prompt in the terminal to open a new one.")}</p>
+    <p data-for="saved">${Texts.of("Your progress is saved.")}</p>
+    <p data-for="unsaved"><strong>${Texts.of("Your last edit is only in this page. Download it in the editor before you close the page.")}</strong></p>
 </div>
 @template.web.dialog(id = "found", title = Texts.of("Search results"), content = @`<div id="found-text" class="prose"></div>`)
 @template.web.dialog(id = "contents", title = Texts.of("Contents"), content = @`@template.web.contents(document.page().course())`)

@@ -25,6 +25,7 @@ final class JavaJob implements JobProcess {
     private final Optional<ProgramCall> call;
     private final boolean hasZooKeeper;
     private final CountDownLatch stopRequested = new CountDownLatch(1);
+    private volatile boolean hasReturned;
 
     /**
      * @param program present in a programming exercise, where the learner's file is compiled as the body of a class
@@ -50,8 +51,7 @@ final class JavaJob implements JobProcess {
     public void run() throws InterruptedException {
         program.ifPresent(java::declareProgram);
         boolean isLoaded = inputs.stream().allMatch(input -> evaluate(input, false));
-        boolean hasReturned =
-                isLoaded && call.isPresent() && evaluate(call.get().java(), true);
+        hasReturned = isLoaded && call.isPresent() && evaluate(call.get().java(), true);
         // A method may return, and leave the work to its watchers and ephemeral znodes.
         boolean keepsSession = hasReturned && hasZooKeeper;
         if (keepsSession) {
@@ -83,6 +83,11 @@ final class JavaJob implements JobProcess {
                 .flatMap(each -> each.outputLines().stream())
                 .forEach(line -> output.event(line.replaceFirst("^\\$\\d+ ", "")));
         return evaluation.succeeded();
+    }
+
+    @Override
+    public boolean hasReturned() {
+        return hasReturned;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import quorumbook.repl.i18n.Translator;
 
 /** Shows the workbook's output and asks the user for input. Thread-safe. */
@@ -91,6 +92,15 @@ public interface Screen {
     /** A program's standard output or standard error. */
     enum Stream {
         OUT,
-        ERR
+        ERR;
+
+        /** What Kafka's tools print on standard error when nothing has gone wrong. */
+        private static final Pattern ORDINARY = Pattern.compile(
+                "Processed a total of \\d+ messages|\\(KIP-\\d+\\) is production-ready|' (?:has no active members|is rebalancing)\\.");
+
+        /** Whether this line of the stream gets the colour of errors. */
+        public boolean showsAsError(String line) {
+            return this == ERR && !ORDINARY.matcher(line).find();
+        }
     }
 }

@@ -1,6 +1,8 @@
 package quorumbook.repl.cli.terminal;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.EscapeFilter;
@@ -66,7 +68,9 @@ final class TerminalPrinter {
             clean = filter.filter(text);
         }
         if (stream == Screen.Stream.ERR && displayMode.colours() == DisplayMode.Colours.ON && !clean.isEmpty()) {
-            clean = "\u001b[31m" + clean + "\u001b[0m";
+            clean = Stream.of(clean.split("(?<=\n)"))
+                    .map(line -> stream.showsAsError(line) ? "\u001b[31m" + line + "\u001b[0m" : line)
+                    .collect(Collectors.joining());
         }
         if (updater.isTyping()) {
             updater.queueOutput(clean);

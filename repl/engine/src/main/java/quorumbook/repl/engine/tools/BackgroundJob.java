@@ -53,6 +53,10 @@ final class BackgroundJob {
         return output;
     }
 
+    boolean hasReturned() {
+        return process.hasReturned();
+    }
+
     boolean isRunning() {
         return thread.isAlive();
     }

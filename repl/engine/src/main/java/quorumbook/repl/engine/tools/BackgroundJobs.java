@@ -63,6 +63,13 @@ public final class BackgroundJobs implements AutoCloseable {
         return commands;
     }
 
+    /** See {@link JobProcess#hasReturned}. Any thread may call it. */
+    public boolean hasReturned(int number) {
+        return Optional.ofNullable(jobs.get(number))
+                .filter(BackgroundJob::hasReturned)
+                .isPresent();
+    }
+
     /** Shows the latest lines of each job that has printed more than there was room for. */
     public void showHiddenLines() {
         jobs.values().forEach(job -> job.output().showHiddenLines());

@@ -13,6 +13,11 @@ public interface JobProcess extends AutoCloseable {
         return false;
     }
 
+    /** Whether the job's call has returned, although the job goes on for the sake of its session or threads. */
+    default boolean hasReturned() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.command;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
@@ -43,7 +44,10 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
         }
         Page.Builder page = Page.builder();
         if (arguments.isEmpty()) {
-            jobs.runningCommands().forEach((number, command) -> page.line(Span.code("[" + number + "] " + command)));
+            jobs.runningCommands()
+                    .forEach((number, command) -> page.line(
+                            Span.code("[" + number + "] " + command),
+                            Span.faint(jobs.hasReturned(number) ? Message.of("  {0}", Texts.of("has returned")) : "")));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {
             jobs.stopAll();

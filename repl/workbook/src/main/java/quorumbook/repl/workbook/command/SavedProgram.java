@@ -41,6 +41,7 @@ final class SavedProgram {
 
     static SavedProgram withUsedVariables(Workbook workbook) {
         workbook.lesson().edits().orElseThrow().afterEditor();
+        workbook.lesson().program().ifPresent(LearnerProgram::noteRun);
         return new SavedProgram(workbook);
     }
 

@@ -54,6 +54,7 @@ public final class LearnerProgram {
     private volatile Optional<ProgramFile.Saved> lastCheckedVersion = Optional.empty();
     private volatile List<ParsedInput> helpers = List.of();
 
+    private String lastRunVersion = "";
     private Optional<String> lastOnDisk = Optional.empty();
     private @Nullable ProgramSource lastParsedSource;
     private @Nullable ProgramLayout latestLayout;
@@ -233,6 +234,24 @@ public final class LearnerProgram {
     /** Whether the file differs from the text that the last check ran. Any thread may call it. */
     public boolean wasEditedSinceCheck() {
         return lastCheckedVersion.filter(last -> differsFrom(last.text())).isPresent();
+    }
+
+    /** Identifies the text of the file; empty if it cannot be read. Any thread may call it. */
+    public String savedVersion() {
+        try {
+            return file.read().version();
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** Notes that a command is about to run the saved text. */
+    public void noteRun() {
+        lastRunVersion = savedVersion();
+    }
+
+    public String lastRunVersion() {
+        return lastRunVersion;
     }
 
     private boolean differsFrom(String text) {

@@ -52,7 +52,10 @@ final class AttemptMonitor {
         History history = attempt.history();
         eventsRead = history.events().size();
         learnerSessions = sessions(history);
-        pastEvents.stream().sorted(Comparator.comparing(Event::shownAt)).forEachOrdered(recording::happened);
+        pastEvents.stream()
+                .filter(event -> !isRefusedPrediction(event))
+                .sorted(Comparator.comparing(Event::shownAt))
+                .forEachOrdered(recording::happened);
     }
 
     long id() {
@@ -95,10 +98,17 @@ final class AttemptMonitor {
             // information.
             events.subList(eventsRead, events.size()).stream()
                     .filter(event -> !(event instanceof Event.Observed || event instanceof Event.Voted))
+                    .filter(event -> !isRefusedPrediction(event))
                     .forEachOrdered(recording::happened);
             eventsRead = events.size();
             learnerSessions = sessions(history);
         }
+    }
+
+    /** The history keeps an answer that cannot be read, so that a check can quote it. */
+    private boolean isRefusedPrediction(Event event) {
+        return event instanceof Event.Predicted each
+                && !attempt.lab().isReadable(attempt.given(), each.question(), each.answer());
     }
 
     private static Set<Long> sessions(History history) {

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -100,6 +101,11 @@ final class PagePrompt {
         if (report.isPresent() && !report.equals(reportBefore)) {
             lastCheck = new LastCheck(entry, report);
             transcript.closeLastEntry();
+        }
+        if (Command.ofInput(text)
+                .filter(Set.of(Command.TRY, Command.CHECK)::contains)
+                .isPresent()) {
+            workbook.openProgram().ifPresent(program -> transcript.noteProgram(program.lastRunVersion()));
         }
         boolean wasRestarted =
                 !workbook.lesson().equals(lesson) && workbook.lesson().id().equals(lesson.id());

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quorumbook.repl.attempt.command.Command;
+import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.Language;
 import quorumbook.repl.page.MirroredScreen;
@@ -66,12 +67,11 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
     }
 
     private boolean isOfJob(String text) {
-        return JOB_NUMBER.matcher(text).lookingAt() && !jobs().isEmpty();
+        return JOB_NUMBER.matcher(text).lookingAt() && !jobs().runningCommands().isEmpty();
     }
 
-    /** The command of each running job, by its number. */
-    Map<Integer, String> jobs() {
-        return workbook.session().interpreters().tools().jobs().runningCommands();
+    BackgroundJobs jobs() {
+        return workbook.session().interpreters().tools().jobs();
     }
 
     @Override
@@ -162,10 +162,9 @@ record PageScreen(Workbook workbook, RemoteCommands commands, Transcript transcr
 
     @Override
     public void onStreamedText(Screen.Stream stream, String text) {
-        transcript.print(
-                stream == Screen.Stream.ERR ? TextStyle.BAD : TextStyle.PLAIN,
-                Translator.current().value(text),
-                isOfJob(text));
+        for (String line : Translator.current().value(text).split("(?<=\n)")) {
+            transcript.print(stream.showsAsError(line) ? TextStyle.BAD : TextStyle.PLAIN, line, isOfJob(text));
+        }
     }
 
     @Override

@@ -1,11 +1,11 @@
 package quorumbook.repl.workbook.web;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.attempt.AttemptSession;
+import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.workbook.LinesToTry;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
@@ -15,7 +15,6 @@ import quorumbook.repl.workbook.Workbook;
  *
  * @param identity a secret that the page never sends; it lets the page distinguish this server from a later server on the same port
  * @param view the layout that suits the lesson's current step: "lesson", "code" or "cluster"
- * @param jobs the command of each running job, by its number
  * @param check empty in a lesson without an exercise
  * @param failure the id of the failing case that the page can show; empty if there is none
  * @param attempt the attempt's id, which the page sends back with a click on a server; 0 without servers
@@ -34,7 +33,7 @@ public record PageView(
         CourseState course,
         LessonView lesson,
         PromptView prompt,
-        Map<Integer, String> jobs,
+        BackgroundJobs jobs,
         Optional<CheckPanel> check,
         String failure,
         long attempt,

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
@@ -21,6 +22,7 @@ import quorumbook.repl.page.Suggestion;
 final class PromptRoutes {
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_QUOTED = 40;
+    private static final Pattern STOP_JOB = Pattern.compile("/jobs stop (\\d{1,9})");
     /** Control characters are refused, because the terminal echoes the text, and would interpret them as keys or escape sequences. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
 
@@ -78,6 +80,12 @@ final class PromptRoutes {
         boolean isTyped = Requests.parameter(request, "kind").equals("typed");
         if (text.isBlank()) {
             throw new Refusal(HttpStatus.BAD_REQUEST, "Nothing was run, because the text is empty.");
+        }
+        Matcher stopsJob = STOP_JOB.matcher(text);
+        if (isBusy() && stopsJob.matches()) {
+            // The running input may be waiting for this very job, so the stop cannot wait for the prompt.
+            screen.jobs().stop(Integer.parseInt(stopsJob.group(1)));
+            return new InputReply(false, "");
         }
         boolean leavesQuiz = screen.transcript().isInQuiz();
         if (leavesQuiz) {

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import quorumbook.repl.workbook.program.LearnerProgram;
 
 /**
  * The transcript of the live page, and the state of its input field.
@@ -28,7 +29,11 @@ public record PromptView(
         return new PromptView(
                 turn,
                 screen.transcript().sectionStart(),
-                screen.transcript().entries(),
+                screen.transcript()
+                        .entries(screen.workbook()
+                                .openProgram()
+                                .map(LearnerProgram::savedVersion)
+                                .orElse("")),
                 activity,
                 screen.commands().question(),
                 screen.transcript().isInQuiz());

@@ -34,9 +34,16 @@ public final class Transcript {
     /**
      * @param slot the id of the lesson's example or prediction that the input ran, or empty
      * @param jobLines the output of background jobs since the input began; separate, so that it cannot displace the input's own output
+     * @param isOlder whether the input has run the program, and the program has been edited since
      */
     public record Entry(
-            long id, String input, String slot, State state, List<OutputLine> lines, List<OutputLine> jobLines) {
+            long id,
+            String input,
+            String slot,
+            State state,
+            List<OutputLine> lines,
+            List<OutputLine> jobLines,
+            boolean isOlder) {
         /** Whether the input is {@code /try} without arguments, which runs all of the lesson's steps for trying the program. */
         public boolean isRun() {
             return input.equals(TRY);
@@ -68,6 +75,7 @@ public final class Transcript {
         private final String input;
         private String slot;
         private State state = State.DONE;
+        private String programVersion = "";
         private CommandOutput output = new CommandOutput();
         private final CommandOutput jobOutput = new CommandOutput();
 
@@ -101,6 +109,11 @@ public final class Transcript {
         mutableEntries.getLast().state = state;
         lastEnd = Instant.now();
         activity = Activity.NONE;
+    }
+
+    /** Notes which text of the program the last input has run. */
+    synchronized void noteProgram(String version) {
+        mutableEntries.getLast().programVersion = version;
     }
 
     /** Makes later output, such as a teacher's message, start a new entry, so that it is not hidden with a failed check's output. */
@@ -190,7 +203,7 @@ public final class Transcript {
         return Optional.of(activity).filter(any -> mutableEntries.getLast().state == State.RUNNING);
     }
 
-    synchronized List<Entry> entries() {
+    synchronized List<Entry> entries(String programVersion) {
         return mutableEntries.stream()
                 .map(each -> new Entry(
                         each.id,
@@ -198,7 +211,8 @@ public final class Transcript {
                         each.slot,
                         each.state,
                         each.output.lines(each.state == State.RUNNING),
-                        each.jobOutput.lines(true)))
+                        each.jobOutput.lines(true),
+                        !each.programVersion.isEmpty() && !each.programVersion.equals(programVersion)))
                 .toList();
     }
 }

@@ -79,6 +79,51 @@ class LivePageIT extends WorkbookWithPage {
         assertThat(awaitPage("orders-0", "high watermark (0)")).contains("leader kafka3");
     }
 
+    @Test
+    void groupsWithoutOffsetsDisplaceNoOtherAndThePanelSaysWhatItLeavesOut() throws Exception {
+        workbook.navigator().open(workbook.content().syllabus().first());
+        type("/play kafka\nkafka-topics --create --topic orders --partitions 1");
+        type("kafka-topics --create --topic other --partitions 1\necho tea | kafka-console-producer --topic orders");
+        type("kafka-console-consumer --topic orders --group shop --from-beginning --max-messages 1");
+        type("""
+                for (int n = 0; n < 10; n++) {
+                    try (var reader = consumer("early-" + n)) {
+                        reader.commitSync(Map.of(new TopicPartition("other", 0), new OffsetAndMetadata(0)));
+                    }
+                }""");
+        openPage();
+
+        awaitPage(">shop<", ">early-7<", "groups that are not shown: 2", "without internal topics", "2 of 2 shown");
+    }
+
+    @Test
+    void aToolsOrdinaryOutputIsNotRed() throws Exception {
+        workbook.navigator().open(workbook.content().syllabus().first());
+        type("/play kafka\nkafka-topics --create --topic orders\necho tea | kafka-console-producer --topic orders");
+        openPage();
+
+        type("kafka-console-consumer --topic orders --partition 0 --from-beginning --max-messages 1");
+        dialogue.submit("kafka-topics --lisst");
+
+        assertThat(awaitPage("Processed a total of 1", "is not a recognized option"))
+                .containsPattern("ink-bad[^>]*>[^<]*is not a recognized option")
+                .doesNotContainPattern("ink-bad[^>]*>Processed");
+    }
+
+    @Test
+    void aRefusedPredictionIsNotListed() throws Exception {
+        workbook.navigator().open(LessonId.of("zookeeper/first-watch"));
+        dialogue.submit("/predict two-sets before-the-page");
+        openPage();
+        awaitPage("From the data files");
+        dialogue.submit("/predict two-sets plenty");
+
+        type("/predict two-sets 1");
+
+        assertThat(awaitPage("Your prediction: 1"))
+                .doesNotContain("Your prediction: plenty", "Your prediction: before-the-page");
+    }
+
     private static Op create(String path, CreateMode kind) {
         return Op.create(path, "first".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, kind);
     }

@@ -3,6 +3,7 @@ package quorumbook.repl.workbook.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import quorumbook.labs.await.Eventually;
 import quorumbook.lessons.LessonId;
 
 /** The button Run and the jobs, in the window of a small laptop. */
@@ -23,6 +24,16 @@ class RunningInBrowserIT extends PageInBrowser {
         await("run.offsetParent && tree.offsetParent && editor.offsetParent && !('busy' in heading.dataset)");
         assertThat(placesOfPanels()).isEqualTo(places);
         assertThat(text(".outcome")).isEmpty();
+
+        await("[...jobs.children].filter(job => job.innerText.includes('has returned')).length === 2");
+        assertThat(text("#run")).doesNotContain("before your last edit");
+        picture("run", "light", 1366, 657);
+        write("void increment(String path) {}");
+        await("run.innerText.includes('before your last edit') && jobs.hidden");
+        await("getComputedStyle(" + element("#run-output") + ").filter !== 'none'");
+        picture("older-run", "light", 1366, 657);
+        write(workbook.content().answer(COUNTER).orElseThrow());
+        await("!run.innerText.includes('before your last edit')");
 
         clickOn("#run [data-view='code']");
         clickOn(".to-try [data-line='/try 1']");
@@ -59,6 +70,26 @@ class RunningInBrowserIT extends PageInBrowser {
         press("c", CTRL);
         assertThat(runClick()).isEqualTo("/jobs stop 2");
         await("jobs.hidden");
+    }
+
+    @Test
+    void aJobCanBeStoppedWhileThePromptIsBusy() throws Exception {
+        showTask();
+        type("new CountDownLatch(1).await() &");
+        Thread prompt = new Thread(() -> dialogue.submit("new CountDownLatch(1).await()"));
+        prompt.start();
+        try {
+            await("'busy' in heading.dataset && !jobs.hidden");
+
+            clickOn("#job-1 button");
+
+            await("jobs.hidden && 'busy' in heading.dataset");
+        } finally {
+            Eventually.holds(PATIENCE, () -> {
+                dialogue.interrupt();
+                return !prompt.isAlive();
+            });
+        }
     }
 
     @Test

@@ -113,7 +113,7 @@ class SavingInBrowserIT extends PageInBrowser {
         assertThat(posted).isEmpty();
         assertThat(text("body"))
                 .contains("// late", "Not saved", "Download my text")
-                .doesNotContain("forged");
+                .doesNotContain("forged", "progress is saved");
         await("!dispatchEvent(new Event('beforeunload', {cancelable: true}))");
     }
 
