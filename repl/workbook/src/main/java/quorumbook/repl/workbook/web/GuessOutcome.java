@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import quorumbook.lessons.Block;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.Question;
@@ -17,7 +16,7 @@ public enum GuessOutcome {
     DIFFERENT;
 
     /** Empty for any other block, and until the last of those examples has run. */
-    static Optional<GuessOutcome> of(Block block, Lesson lesson, Function<Block, Transcript.@Nullable Entry> lastRun) {
+    static Optional<GuessOutcome> of(Block block, Lesson lesson, Function<Block, Optional<Transcript.Entry>> lastRun) {
         if (!(block instanceof Block.UngradedPredict guess)) {
             return Optional.empty();
         }
@@ -25,7 +24,7 @@ public enum GuessOutcome {
         return blocks.subList(blocks.indexOf(guess) + 1, blocks.size()).stream()
                 .takeWhile(Block.Run.class::isInstance)
                 .reduce((earlier, later) -> later)
-                .map(lastRun)
+                .flatMap(lastRun)
                 .filter(entry -> entry.state() != Transcript.State.RUNNING)
                 .map(entry -> showsRightOption(guess.question(), entry) ? AS_EXPECTED : DIFFERENT);
     }

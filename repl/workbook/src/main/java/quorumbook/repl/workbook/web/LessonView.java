@@ -64,13 +64,15 @@ public record LessonView(String attempt, int step, int steps, List<List<Item>> p
         Map<Block, String> html = renderer.of(lesson.content());
         Map<String, Transcript.Entry> bySlot = new HashMap<>();
         entries.forEach(entry -> bySlot.put(entry.slot(), entry));
+        Function<Block, Optional<Transcript.Entry>> lastRun =
+                block -> Optional.ofNullable(bySlot.get(slot(attempt, block)));
         Function<Block, Item> item = block -> new Item(
                 slot(attempt, block),
                 htmlOfLastRun(block, bySlot.get(slot(attempt, block))).orElse(html.getOrDefault(block, "")),
                 block instanceof Block.Run,
                 block instanceof Block.Predict question ? field(lesson, question.id()) : Optional.empty(),
-                Optional.ofNullable(bySlot.get(slot(attempt, block))),
-                GuessOutcome.of(block, lesson.content(), example -> bySlot.get(slot(attempt, example))));
+                lastRun.apply(block),
+                GuessOutcome.of(block, lesson.content(), lastRun));
         Reading reading = lesson.reading();
         List<List<Item>> parts = reading.stepsRead().stream()
                 .map(step -> step.blocks().stream()

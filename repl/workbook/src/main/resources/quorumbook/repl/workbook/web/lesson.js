@@ -69,6 +69,9 @@ for (const name of ['wheel', 'pointerdown', 'keydown']) {
 
 byId('lesson').addEventListener('submit', ({ target }) => { followed = /** @type {HTMLElement} */ (target); });
 
+// The update that brings the example's next output removes the attribute.
+byId('lesson').addEventListener('input', ({ target }) => /** @type {Element} */ (target).closest('.example')?.setAttribute('data-older', ''));
+
 /** @param {HTMLElement} block the next example or question is shown too, if there is room for both */
 function showOutput(block) {
   if (block.nextElementSibling?.matches('.example, .prediction')) block.nextElementSibling.scrollIntoView({ block: 'nearest' });

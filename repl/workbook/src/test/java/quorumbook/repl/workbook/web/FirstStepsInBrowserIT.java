@@ -2,6 +2,7 @@ package quorumbook.repl.workbook.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,20 @@ class FirstStepsInBrowserIT extends PageInBrowser {
         reload();
         await(element(".guess") + ".innerText.includes('That is not it')");
         assertThat(text(".guess")).doesNotContain("not judged");
+    }
+
+    @Test
+    void theOutputOfAnEditedExampleLooksOldUntilItRunsAgain() throws Exception {
+        String isFaded = "getComputedStyle(" + element(".example .output") + ").opacity < 1";
+        runExample(".example button");
+
+        clickOn(".example code");
+        press("a", CTRL);
+        insert("zk get /order");
+
+        await(isFaded);
+        runExample(".example button");
+        await("!(" + isFaded + ")");
     }
 
     @Test
@@ -66,10 +81,10 @@ class FirstStepsInBrowserIT extends PageInBrowser {
 
     @Test
     void fiveServersShowTheirWholeZxidsInASmallWindow() throws Exception {
-        type("/play zookeeper --servers 5\nzk create /a");
-        clickOn("nav [data-view=cluster]");
-        awaitText("#zk5", "0x1");
-        browser.value("document.body.dataset.view = 'lesson'; lesson.hidden = false");
+        type("/goto zookeeper/first-start");
+        Stream.of(1, 2, 3, 4).forEach(server -> type("/predict after-" + server + " none"));
+        type("/start zk1 zk2 zk3\n/await\nzk create /a");
+        awaitText("#zk3", "0x1");
 
         picture("five-servers-small", "light", 1024, 700);
 
