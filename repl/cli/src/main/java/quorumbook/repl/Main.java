@@ -90,7 +90,12 @@ public final class Main {
                     ? PromptLauncher.open(
                             choice.get(),
                             new Prompt.Start(
-                                    Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty()))
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    false,
+                                    Optional.empty()))
                     : Quorumbook.run(arguments, PromptLauncher::open);
         } catch (ClusterException | LessonException | TranslationException e) {
             Unexpected.logUnlessRefusal(e);

@@ -128,7 +128,7 @@ final class PromptLauncher {
                         app, content, screen, playground.isPresent() ? () -> {} : screen::awaitFirstPrompt);
                 PromptConversation conversation = new PromptConversation(workbook)) {
             app.reportTo(workbook.screen());
-            prepare(workbook, start);
+            prepare(workbook, conversation, start);
             if (playground.isPresent()) {
                 return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
             }
@@ -154,7 +154,7 @@ final class PromptLauncher {
                 Workbook workbook = workbookWithJournal(app, content, screen, () -> {});
                 PromptConversation conversation = PromptConversation.withoutTerminal(workbook)) {
             app.reportTo(workbook.screen());
-            prepare(workbook, start);
+            prepare(workbook, conversation, start);
             if (start.playground().isEmpty()) {
                 inBackground(() -> warmUp(app, workbook, workbook.screen()));
                 workbook.mirror()
@@ -162,12 +162,20 @@ final class PromptLauncher {
                                 .resume()
                                 .then(workbook.quizzes().reminder()));
             }
-            if (conversation.submitAll(firstInput(start)) == InputResult.FAILED) {
+            if (conversation.submitAll(firstInput(start)) == InputResult.FAILED
+                    && !hasExperimentFailed(workbook, conversation, start)) {
                 return Main.INFRASTRUCTURE_FAILURE;
             }
             screen.serve(conversation);
             return 0;
         }
+    }
+
+    /** After a failed line of an experiment, its page stays open. */
+    private static boolean hasExperimentFailed(Workbook workbook, PromptConversation conversation, Prompt.Start start) {
+        return start.experiment().isPresent()
+                && conversation.remoteCommands().isPresent()
+                && workbook.session().attemptIfReady().isPresent();
     }
 
     private static Workbook workbookWithJournal(
@@ -180,8 +188,9 @@ final class PromptLauncher {
                 });
     }
 
-    private static void prepare(Workbook workbook, Prompt.Start start) {
+    private static void prepare(Workbook workbook, PromptConversation conversation, Prompt.Start start) {
         start.playground().ifPresent(workbook::startPlayground);
+        start.experiment().ifPresent(conversation::playNext);
         workbook.host().keepSpareCluster();
         if (!Boolean.getBoolean(Training.IS_TRAINING_RUN) && !Boolean.getBoolean(DEFER_WELCOME)) {
             workbook.host().startWelcomeEarly();
@@ -192,7 +201,13 @@ final class PromptLauncher {
 
     private static String firstInput(Prompt.Start start) {
         String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
-        return start.opensPage() ? (playground + "\n" + openPageCommand(start)).strip() : playground;
+        if (!start.opensPage()) {
+            return playground;
+        }
+        // The page must be open before an experiment begins.
+        return start.experiment().isPresent()
+                ? openPageCommand(start) + "\n" + playground
+                : (playground + "\n" + openPageCommand(start)).strip();
     }
 
     private static String openPageCommand(Prompt.Start start) {
@@ -221,11 +236,15 @@ final class PromptLauncher {
 
             if (playground.isEmpty()) {
                 workbook.navigator().open(content.syllabus().first());
-            } else if (conversation.submit(SHOW_PLAYGROUND) == InputResult.FAILED) {
-                return Main.INFRASTRUCTURE_FAILURE;
             }
             if (start.opensPage()) {
                 conversation.submit(openPageCommand(start));
+            }
+            start.experiment().ifPresent(conversation::playNext);
+            if (playground.isPresent() && conversation.submit(SHOW_PLAYGROUND) == InputResult.FAILED) {
+                return workbook.session().attemptIfReady().isPresent()
+                        ? ScriptedRun.FAILED
+                        : Main.INFRASTRUCTURE_FAILURE;
             }
             return ScriptedRun.run(conversation, input.reader(), screen);
         }

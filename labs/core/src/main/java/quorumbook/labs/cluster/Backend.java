@@ -72,11 +72,6 @@ public interface Backend {
      */
     Cluster launch(ClusterSpec spec, Run run, Progress progress);
 
-    /** Returns a variant of this backend whose clusters get {@link ClientPorts#STANDARD}, or this backend if it cannot choose ports. */
-    default Backend onStandardPorts() {
-        return this;
-    }
-
     /**
      * Starts a cluster and waits until it is ready. If another program takes one of its ports first, it tries other ports, up to three
      * attempts in all. If the start fails, everything that was created is removed.

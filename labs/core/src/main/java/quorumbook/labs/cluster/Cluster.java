@@ -36,6 +36,11 @@ public interface Cluster extends Rival.Running {
         return spec().nodes().stream().map(NodeSpec::id).collect(Collectors.toMap(id -> id, this::condition));
     }
 
+    /** A number that changes whenever the node is started again, so that a caller which polls cannot miss a restart. */
+    default int restarts(NodeId node) {
+        return 0;
+    }
+
     /** The address at which a client on this machine reaches the node. It stays the same for the life of the cluster. */
     Endpoint client(NodeId node);
 

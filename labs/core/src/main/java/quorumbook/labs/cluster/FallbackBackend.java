@@ -21,31 +21,16 @@ final class FallbackBackend implements Backend {
     private final Backend preferred;
     private final Backend fallback;
     private final Consumer<String> onFallback;
-    private final State state;
-
-    /** Shared with the backend from {@link #onStandardPorts}, so that the playground and the lessons switch to the fallback together. */
-    private static final class State {
-        final Set<Software> softwareBeingPulled = ConcurrentHashMap.newKeySet();
-        final Set<Software> failedSoftware = ConcurrentHashMap.newKeySet();
-        final CompletableFuture<Backend> fallbackOnFirstFailure = new CompletableFuture<>();
-        volatile boolean usedFallback;
-        volatile boolean pullsInBackground = true;
-    }
+    private final Set<Software> softwareBeingPulled = ConcurrentHashMap.newKeySet();
+    private final Set<Software> failedSoftware = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Backend> fallbackOnFirstFailure = new CompletableFuture<>();
+    private volatile boolean usedFallback;
+    private volatile boolean pullsInBackground = true;
 
     FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback) {
-        this(preferred, fallback, onFallback, new State());
-    }
-
-    private FallbackBackend(Backend preferred, Backend fallback, Consumer<String> onFallback, State state) {
         this.preferred = preferred;
         this.fallback = fallback;
         this.onFallback = onFallback;
-        this.state = state;
-    }
-
-    @Override
-    public Backend onStandardPorts() {
-        return new FallbackBackend(preferred.onStandardPorts(), fallback.onStandardPorts(), onFallback, state);
     }
 
     @Override
@@ -79,7 +64,7 @@ final class FallbackBackend implements Backend {
 
     @Override
     public void disableBackgroundPulls() {
-        state.pullsInBackground = false;
+        pullsInBackground = false;
     }
 
     private Cluster start(ClusterSpec spec, Function<Backend, Cluster> start) {
@@ -92,7 +77,7 @@ final class FallbackBackend implements Backend {
             List<Software> missing =
                     software.stream().filter(each -> !preferred.canRun(each)).toList();
             if (!missing.isEmpty() && fallbackCanRun(software)) {
-                state.usedFallback = true;
+                usedFallback = true;
                 missing.forEach(this::pullInBackground);
                 return start.apply(fallback);
             }
@@ -101,7 +86,7 @@ final class FallbackBackend implements Backend {
     }
 
     private void pullInBackground(Software software) {
-        if (!state.pullsInBackground || !state.softwareBeingPulled.add(software)) {
+        if (!pullsInBackground || !softwareBeingPulled.add(software)) {
             return;
         }
         onFallback.accept(Texts.of(
@@ -114,7 +99,7 @@ final class FallbackBackend implements Backend {
                     switchOver(Set.of(software), e);
                 }
             } finally {
-                state.softwareBeingPulled.remove(software);
+                softwareBeingPulled.remove(software);
             }
         });
     }
@@ -126,7 +111,7 @@ final class FallbackBackend implements Backend {
     }
 
     private boolean hasSwitched(Set<Software> software) {
-        return software.stream().anyMatch(state.failedSoftware::contains) && fallbackCanRun(software);
+        return software.stream().anyMatch(failedSoftware::contains) && fallbackCanRun(software);
     }
 
     private <T> T withFallback(Set<Software> software, Function<Backend, T> work) {
@@ -166,12 +151,12 @@ final class FallbackBackend implements Backend {
             // The other kinds of server would fail in the same way, and the learner needs only one message.
             Stream.of(Software.values())
                     .filter(each -> !software.contains(each) && fallback.canRun(each))
-                    .forEach(state.failedSoftware::add);
+                    .forEach(failedSoftware::add);
         }
         for (Software each : software) {
-            if (fallback.canRun(each) && state.failedSoftware.add(each)) {
-                state.usedFallback = true;
-                state.fallbackOnFirstFailure.complete(fallback);
+            if (fallback.canRun(each) && failedSoftware.add(each)) {
+                usedFallback = true;
+                fallbackOnFirstFailure.complete(fallback);
                 onFallback.accept(switchNotice(each, failure));
             }
         }
@@ -197,15 +182,15 @@ final class FallbackBackend implements Backend {
 
     /** The backend for calls that do not name a kind of server. */
     private Backend current() {
-        return state.usedFallback ? fallback : preferred;
+        return usedFallback ? fallback : preferred;
     }
 
     @Override
     public void warmUp(Run run) {
-        if (state.failedSoftware.isEmpty()) {
+        if (failedSoftware.isEmpty()) {
             preferred.warmUp(run);
         }
-        CompletableFuture<Void> unused = state.fallbackOnFirstFailure.thenAccept(backend -> backend.warmUp(run));
+        CompletableFuture<Void> unused = fallbackOnFirstFailure.thenAccept(backend -> backend.warmUp(run));
     }
 
     @Override

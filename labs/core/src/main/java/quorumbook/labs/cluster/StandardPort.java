@@ -1,8 +1,6 @@
 package quorumbook.labs.cluster;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -28,7 +26,7 @@ public record StandardPort(NodeId node, int number) {
         return ALL.stream().filter(port -> port.node.equals(node)).findFirst();
     }
 
-    /** Claims the port for a new cluster. Empty if another program or another Quorumbook process has it. */
+    /** Claims the port for the playground. Empty if another program or another Quorumbook process has it. */
     public Optional<PortClaim> claim() {
         try {
             return Eventually.look(RELEASE_TIMEOUT, this::tryClaim, Optional::isPresent)
@@ -56,29 +54,6 @@ public record StandardPort(NodeId node, int number) {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    /**
-     * Occupies the port while its node is down. Clients keep reconnecting to it, and must not reach a server that the user starts
-     * meanwhile.
-     *
-     * @return an action that frees the port again; empty if the port is in use
-     */
-    public Optional<Runnable> occupy() {
-        try {
-            Closeable blocker = PortBlocker.block(number);
-            return Optional.of(() -> close(blocker));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static void close(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

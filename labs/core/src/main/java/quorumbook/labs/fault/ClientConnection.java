@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,22 +13,15 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
-    private static final QueuedFrame END = new QueuedFrame(new byte[0], 0, true);
 
     private final Socket client;
     private final Socket server;
     private final FrameRules rules;
     private final Conversation conversation;
-    private final BlockingQueue<QueuedFrame> toServer = new LinkedBlockingQueue<>();
-    private final BlockingQueue<QueuedFrame> toClient = new LinkedBlockingQueue<>();
+    private final FrameQueue toServer = new FrameQueue();
+    private final FrameQueue toClient = new FrameQueue();
     private volatile boolean isTextProtocol;
     private volatile boolean closed;
-
-    private record QueuedFrame(byte[] bytes, long arrivalNanos, boolean isEnd) {
-        static QueuedFrame of(byte[] bytes) {
-            return new QueuedFrame(bytes, System.nanoTime(), false);
-        }
-    }
 
     @FunctionalInterface
     private interface Work {
@@ -64,8 +55,8 @@ final class ClientConnection {
     /** Closes both sockets at once, and discards any frames in transit. */
     void close() {
         closed = true;
-        toServer.add(END);
-        toClient.add(END);
+        toServer.end();
+        toClient.end();
         for (Socket socket : new Socket[] {client, server}) {
             try {
                 socket.close();
@@ -84,10 +75,7 @@ final class ClientConnection {
 
     private void run(Work work) {
         try {
-            work.run();
-        } catch (IOException e) {
-            LOG.debug("a connection through a client link ended", e);
-            close();
+            runUntilDisconnected(work);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
@@ -97,7 +85,18 @@ final class ClientConnection {
         }
     }
 
-    private void readRequests() throws IOException {
+    private void runUntilDisconnected(Work work) throws InterruptedException {
+        try {
+            work.run();
+        } catch (IOException e) {
+            LOG.debug("a connection through a client link ended", e);
+            // Across an isolated link, the other side cannot learn of the end.
+            rules.awaitRejoin(this::isClosed);
+            close();
+        }
+    }
+
+    private void readRequests() throws IOException, InterruptedException {
         FrameReader frames = new FrameReader(client.getInputStream());
         isTextProtocol = frames.isText();
         while (true) {
@@ -107,14 +106,14 @@ final class ClientConnection {
             if (frameToForward.isEmpty()) {
                 // The end of the stream or a dropped request ends the connection, but queued requests are still
                 // delivered.
-                toServer.add(END);
+                toServer.end();
                 return;
             }
-            toServer.add(QueuedFrame.of(frameToForward.get()));
+            toServer.add(frameToForward.get());
         }
     }
 
-    private void readReplies() throws IOException {
+    private void readReplies() throws IOException, InterruptedException {
         FrameReader frames = new FrameReader(server.getInputStream());
         // Wait for the server's first byte. A server only sends replies, so by then readRequests has set
         // isTextProtocol.
@@ -122,22 +121,23 @@ final class ClientConnection {
         while (true) {
             Optional<byte[]> next = isTextProtocol ? frames.nextBytes() : frames.next();
             if (next.isEmpty()) {
-                toClient.add(END);
+                toClient.end();
                 return;
             }
             Optional<byte[]> frameToForward = isTextProtocol ? next : conversation.reply(next.get());
             if (frameToForward.isEmpty()) {
                 // A dropped reply ends the connection, but the replies that are already queued are still delivered.
-                toClient.add(END);
+                toClient.end();
                 return;
             }
-            toClient.add(QueuedFrame.of(frameToForward.get()));
+            toClient.add(frameToForward.get());
         }
     }
 
-    private void write(BlockingQueue<QueuedFrame> queue, Socket to) throws IOException, InterruptedException {
+    private void write(FrameQueue queue, Socket to) throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
-        for (QueuedFrame frame = queue.take(); !frame.isEnd(); frame = queue.take()) {
+        for (Optional<FrameQueue.Entry> next = queue.take(); next.isPresent(); next = queue.take()) {
+            FrameQueue.Entry frame = next.get();
             rules.awaitRelease(frame.arrivalNanos(), this::isClosed);
             if (closed) {
                 // close() sets this flag before it closes the sockets, and a held or delayed frame must not get through
@@ -146,6 +146,7 @@ final class ClientConnection {
             }
             out.write(frame.bytes());
         }
+        rules.awaitRejoin(this::isClosed);
         if (to == client) {
             close();
         } else if (!closed) {

@@ -44,6 +44,7 @@ public final class ClientLink implements AutoCloseable {
     private volatile boolean disconnected;
     // Guarded by this.
     private final List<ClientConnection> connections = new ArrayList<>();
+    private final List<Socket> openedWhileIsolated = new ArrayList<>();
     private Optional<ActiveFault> activeFault = Optional.empty();
 
     private ClientLink(
@@ -57,10 +58,12 @@ public final class ClientLink implements AutoCloseable {
         this.conversationFactory = conversationFactory;
     }
 
-    static ClientLink open(NodeId node, Endpoint target, Function<FrameRules, Conversation> conversationFactory) {
+    /** @param port 0 for any free port */
+    static ClientLink open(
+            NodeId node, Endpoint target, int port, Function<FrameRules, Conversation> conversationFactory) {
         try {
             return new ClientLink(
-                    node, target, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversationFactory);
+                    node, target, new ServerSocket(port, 50, InetAddress.getLoopbackAddress()), conversationFactory);
         } catch (IOException e) {
             throw new UncheckedIOException(Texts.of("no port on loopback for a link to {0}", node), e);
         }
@@ -315,7 +318,7 @@ public final class ClientLink implements AutoCloseable {
         return Texts.of("{0} hangs up on whoever calls", endpoint());
     }
 
-    private synchronized int countOpenConnections() {
+    synchronized int countOpenConnections() {
         connections.removeIf(ClientConnection::isClosed);
         return connections.size();
     }
@@ -348,8 +351,33 @@ public final class ClientLink implements AutoCloseable {
         }
     }
 
+    /** Isolates the clients silently: no data and no close gets through, and a new connection gets no answer. */
+    synchronized void isolate() {
+        rules.setIsolated(true);
+    }
+
+    /** Ends {@link #isolate}. The older connections continue, and those that were opened meanwhile are closed. */
+    synchronized void rejoin() {
+        rules.setIsolated(false);
+        for (Socket client : openedWhileIsolated) {
+            try {
+                client.close();
+            } catch (IOException e) {
+                LOG.debug("closed either way", e);
+            }
+        }
+        openedWhileIsolated.clear();
+    }
+
+    private synchronized boolean leavesUnanswered(Socket client) {
+        return rules.isIsolated() && openedWhileIsolated.add(client);
+    }
+
     private void connect(Socket client) throws IOException {
         acceptedConnections.incrementAndGet();
+        if (leavesUnanswered(client)) {
+            return;
+        }
         Socket serverSide = new Socket();
         try {
             if (!rules.isCut() && !disconnected) {
@@ -410,5 +438,6 @@ public final class ClientLink implements AutoCloseable {
             LOG.debug("closed either way", e);
         }
         disconnect();
+        rejoin();
     }
 }

@@ -28,6 +28,14 @@ public final class ClientLinks implements AutoCloseable {
 
     /** Like {@link #to(Cluster)}, with an interceptor on the links to some servers. */
     public static ClientLinks to(Cluster cluster, Function<NodeId, Optional<? extends Interceptor>> interceptors) {
+        return open(cluster, interceptors, Map.of());
+    }
+
+    /** @param fixedPorts the ports of some links; the others get any free port */
+    static ClientLinks open(
+            Cluster cluster,
+            Function<NodeId, Optional<? extends Interceptor>> interceptors,
+            Map<NodeId, Integer> fixedPorts) {
         Map<NodeId, ClientLink> links = new LinkedHashMap<>();
         Map<Integer, Integer> ports = new HashMap<>();
         BrokerAddressRewriter addressRewriter = new BrokerAddressRewriter(ports);
@@ -37,6 +45,7 @@ public final class ClientLinks implements AutoCloseable {
                 ClientLink link = ClientLink.open(
                         node,
                         cluster.client(node),
+                        fixedPorts.getOrDefault(node, 0),
                         rules -> conversation(node, rules, addressRewriter, interceptors.apply(node)));
                 links.put(node, link);
                 ports.put(cluster.client(node).port(), link.endpoint().port());
@@ -77,6 +86,10 @@ public final class ClientLinks implements AutoCloseable {
     /** The number of requests on all links together. */
     public long requests() {
         return links.values().stream().mapToLong(ClientLink::requests).sum();
+    }
+
+    List<ClientLink> all() {
+        return List.copyOf(links.values());
     }
 
     /** The link to that server. */

@@ -31,6 +31,7 @@ final class FrameRules {
     private final Set<Long> abandonedSessions = new HashSet<>();
     private final Set<Long> endedSessions = new HashSet<>();
     private boolean unreachable;
+    private boolean isolated;
 
     private Optional<Callback> callback = Optional.empty();
 
@@ -84,6 +85,22 @@ final class FrameRules {
 
     synchronized void hold() {
         held = true;
+    }
+
+    synchronized void setIsolated(boolean value) {
+        isolated = value;
+        notifyAll();
+    }
+
+    synchronized boolean isIsolated() {
+        return isolated;
+    }
+
+    /** Blocks while the link is isolated, unless the connection is closed. */
+    synchronized void awaitRejoin(BooleanSupplier isClosed) throws InterruptedException {
+        while (isolated && !isClosed.getAsBoolean()) {
+            wait();
+        }
     }
 
     synchronized void delay(Duration by) {
@@ -227,7 +244,7 @@ final class FrameRules {
         boolean wasDelayed = false;
         while (!isClosed.getAsBoolean()) {
             long remainingNanos = arrivalNanos + delay.toNanos() - System.nanoTime();
-            if (held) {
+            if (held || isolated) {
                 heldFrames += wasHeld ? 0 : 1;
                 wasHeld = true;
                 wait();

@@ -19,6 +19,7 @@ final class KafkaConversation implements Conversation {
     private static final int SHORTEST_REQUEST = 12;
     private static final int SHORTEST_REPLY = 8;
     private static final int LENGTH_PREFIX_BYTES = 4;
+    private static final int MAX_PENDING = 10_000;
 
     private final FrameRules rules;
     private final BrokerAddressRewriter addressRewriter;
@@ -42,6 +43,8 @@ final class KafkaConversation implements Conversation {
         int apiKey = buffer.getShort(4);
         int correlation = buffer.getInt(8);
         rules.traffic().countRequest(apiKey);
+        // A request with acks=0 never gets a reply.
+        pendingHeaders.remove(correlation - MAX_PENDING);
         if (rules.matchesTarget(apiKey, String::isEmpty)) {
             if (rules.dropsRequest(Texts.of("request {0} never reached the broker", correlation))) {
                 return Optional.empty();

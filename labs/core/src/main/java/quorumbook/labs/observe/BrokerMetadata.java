@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.BinaryOperator;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -16,12 +18,13 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import quorumbook.labs.cluster.Endpoint;
+import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.observe.wire.BrokerConnection;
 
 /** The leader, replicas and in-sync replicas (ISR) of partitions, sorted by topic and partition. */
 public record BrokerMetadata(List<Partition> partitions) {
     /** The version of the metadata request. Brokers from 3.0 to 4.x support it. */
-    private static final short VERSION = 11;
+    static final short VERSION = 11;
 
     private static final int UNKNOWN_EPOCH = -1;
 
@@ -34,11 +37,44 @@ public record BrokerMetadata(List<Partition> partitions) {
      * and wait for its whole request timeout if it picked a paused broker.
      */
     public static BrokerMetadata of(Endpoint broker, Duration timeout) throws IOException {
+        return read(broker, MetadataRequest.Builder.allTopics(), timeout);
+    }
+
+    /** Reads the metadata of one topic, which may be an internal one. It has no partitions if the topic does not exist. */
+    public static BrokerMetadata of(Endpoint broker, String topic, Duration timeout) throws IOException {
+        return read(broker, new MetadataRequest.Builder(List.of(topic), false), timeout);
+    }
+
+    /** Reads metadata from one broker. */
+    @FunctionalInterface
+    public interface Query {
+        BrokerMetadata of(Endpoint broker) throws IOException;
+    }
+
+    /** Each partition as the broker reports it that knows its latest leader. A broker that does not answer is left out. */
+    public static BrokerMetadata latest(Collection<Endpoint> brokers, Query query) {
+        Map<TopicPartition, Partition> latest = new LinkedHashMap<>();
+        for (Endpoint broker : brokers) {
+            try {
+                query.of(broker)
+                        .partitions()
+                        .forEach(each -> latest.merge(
+                                each.id(),
+                                each,
+                                BinaryOperator.maxBy(Comparator.comparingInt(Partition::leaderEpoch))));
+            } catch (IOException e) {
+                Unexpected.logFailedPoll("a broker does not answer", e);
+            }
+        }
+        return new BrokerMetadata(List.copyOf(latest.values()));
+    }
+
+    private static BrokerMetadata read(Endpoint broker, MetadataRequest.Builder request, Duration timeout)
+            throws IOException {
         try (BrokerConnection connection = new BrokerConnection(broker.host(), broker.port(), timeout)) {
-            MetadataResponse response = (MetadataResponse)
-                    connection.send(MetadataRequest.Builder.allTopics().build(VERSION));
+            MetadataResponse response = (MetadataResponse) connection.send(request.build(VERSION));
             return new BrokerMetadata(response.topicMetadata().stream()
-                    .filter(topic -> !topic.isInternal())
+                    .filter(topic -> !topic.isInternal() || !request.isAllTopics())
                     .flatMap(topic -> topic.partitionMetadata().stream())
                     .sorted(Comparator.comparing(MetadataResponse.PartitionMetadata::topic)
                             .thenComparingInt(MetadataResponse.PartitionMetadata::partition))

@@ -3,7 +3,9 @@ package quorumbook.labs.observe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -21,14 +23,18 @@ import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.KafkaOnZooKeeper;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.io.DaemonThreads;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.observe.wire.BrokerConnection;
 
 /**
  * Queries which brokers are registered and which node is the active controller, with one long-lived admin client. If a reply does not
@@ -46,6 +52,9 @@ final class KafkaRolePoller implements AutoCloseable {
     private Optional<Admin> admin = Optional.empty();
     private Optional<CompletableFuture<Roles>> pendingQuery = Optional.empty();
     private Roles lastResult = Roles.NONE;
+    /** For each broker, its {@link Cluster#restarts} when it last answered a client. */
+    private final Map<NodeId, Integer> answeredAfter = new HashMap<>();
+
     private boolean closed;
 
     KafkaRolePoller(Cluster cluster) {
@@ -95,6 +104,43 @@ final class KafkaRolePoller implements AutoCloseable {
         if (closed) {
             return Roles.NONE;
         }
+        Roles listed = listedRoles(timeout);
+        Set<Integer> serving = cluster.spec().nodes().stream()
+                .filter(node -> node.id().kind() == NodeId.Kind.KAFKA
+                        && listed.brokers().contains(node.serverId()))
+                .filter(this::hasAnswered)
+                .map(NodeSpec::serverId)
+                .collect(Collectors.toUnmodifiableSet());
+        return new Roles(
+                listed.brokerNanos(), listed.quorumNanos(), serving, listed.controllers(), listed.activeController());
+    }
+
+    /** Whether the broker has answered a client since it started. After a crash, its peers list it until its old session ends. */
+    private boolean hasAnswered(NodeSpec broker) {
+        int restarts = cluster.restarts(broker.id());
+        if (answeredAfter.getOrDefault(broker.id(), -1) == restarts) {
+            return true;
+        }
+        boolean answers = cluster.condition(broker.id()) != Condition.PAUSED && listsItself(broker);
+        if (answers) {
+            answeredAfter.put(broker.id(), restarts);
+        }
+        return answers;
+    }
+
+    private boolean listsItself(NodeSpec broker) {
+        Endpoint address = cluster.client(broker.id());
+        try (BrokerConnection connection =
+                new BrokerConnection(address.host(), address.port(), Duration.ofMillis(QUERY_TIMEOUT_MS))) {
+            MetadataResponse reply = (MetadataResponse)
+                    connection.send(new MetadataRequest.Builder(List.of(), false).build(BrokerMetadata.VERSION));
+            return reply.brokersById().containsKey(broker.serverId());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Roles listedRoles(Duration timeout) throws InterruptedException {
         CompletableFuture<Roles> query = pendingQuery.orElseGet(this::startQuery);
         pendingQuery = Optional.of(query);
         try {

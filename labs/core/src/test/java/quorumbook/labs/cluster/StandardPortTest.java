@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -28,22 +27,12 @@ class StandardPortTest {
     }
 
     @Test
-    void onlyTheFirstServerAndTheFirstBrokerPreferOne() {
-        assertThat(ClientPorts.STANDARD.preferredFor(NodeId.zk(1)).map(StandardPort::number))
-                .contains(2181);
-        assertThat(ClientPorts.STANDARD.preferredFor(NodeId.kafka(1)).map(StandardPort::number))
-                .contains(9092);
-        assertThat(ClientPorts.STANDARD.preferredFor(NodeId.zk(2))).isEmpty();
-        assertThat(ClientPorts.RANDOM.preferredFor(NodeId.zk(1))).isEmpty();
-    }
-
-    @Test
     void aPortInUseIsNeitherClaimedNorConnectedTo() throws IOException {
         try (ServerSocket other = listen(0)) {
             StandardPort port = new StandardPort(NodeId.zk(1), other.getLocalPort());
 
             assertThat(port.claim()).isEmpty();
-            assertThat(port.occupy()).isEmpty();
+
             other.setSoTimeout(1);
             assertThatThrownBy(other::accept).isInstanceOf(SocketTimeoutException.class);
         }
@@ -54,20 +43,6 @@ class StandardPortTest {
         StandardPort port = free();
         try (PortClaim first = port.claim().orElseThrow()) {
             assertThat(port.claim()).isEmpty();
-        }
-    }
-
-    @Test
-    void noServerCanListenOnAnOccupiedPortUntilItIsFreed() throws IOException {
-        StandardPort port = free();
-        Runnable freeing = port.occupy().orElseThrow();
-        try {
-            assertThatThrownBy(() -> listen(port.number()).close()).isInstanceOf(BindException.class);
-        } finally {
-            freeing.run();
-        }
-        try (ServerSocket server = listen(port.number())) {
-            assertThat(server.isBound()).isTrue();
         }
     }
 }

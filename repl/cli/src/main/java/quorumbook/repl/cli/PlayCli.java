@@ -3,28 +3,34 @@ package quorumbook.repl.cli;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.repl.file.Places;
+import quorumbook.repl.workbook.command.ExperimentFile;
 import quorumbook.repl.workbook.command.PlayOptions;
 
 /** The command {@code play}: opens the prompt in the playground. */
 @Command(
         name = "play",
-        description = "Open the prompt on a cluster without an exercise.",
+        description = "Open the prompt on a cluster without an exercise, or run an experiment.",
         mixinStandardHelpOptions = true,
-        footer = {"", "zk1 listens on port 2181 and kafka1 on port 9092 if those are free."})
+        footer = {
+            "",
+            "zk1 listens on port 2181 and kafka1 on port 9092 if those are free.",
+            "The playground's first screen lists the experiments."
+        })
 final class PlayCli implements Callable<Integer> {
     @Parameters(
             index = "0",
             arity = "0..1",
-            paramLabel = "zookeeper|kafka|both",
+            paramLabel = "zookeeper|kafka|both|EXPERIMENT",
             completionCandidates = Kinds.class,
-            description = "Which servers to start; both by default.")
+            description = "Which servers to start; both by default. Or the name or the file of an experiment.")
     private Optional<String> kind = Optional.empty();
 
     @Option(
@@ -41,6 +47,13 @@ final class PlayCli implements Callable<Integer> {
                     + ".")
     private Optional<String> brokers = Optional.empty();
 
+    @Option(
+            names = PlayOptions.CONTROLLERS,
+            paramLabel = "N",
+            description =
+                    "Separate Kafka controllers: by default 1 from two brokers on. With 0, each broker is a controller too.")
+    private Optional<String> controllers = Optional.empty();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -53,18 +66,27 @@ final class PlayCli implements Callable<Integer> {
     @Override
     public Integer call() {
         classPath.apply(spec);
-        Prompt.Start start = new Prompt.Start(
-                Quorumbook.course(spec),
-                Optional.of(cluster()),
-                Quorumbook.language(spec),
-                Quorumbook.opensPage(spec),
-                Quorumbook.pagePort(spec));
-        return Quorumbook.prompt(spec).open(runtime.choice(), start);
+        return Quorumbook.prompt(spec).open(runtime.choice(), start());
     }
 
-    private ClusterSpec cluster() {
+    private Prompt.Start start() {
         try {
-            return new PlayOptions(kind, servers, brokers).cluster();
+            Optional<ExperimentFile> experiment = kind.flatMap(
+                    name -> ExperimentFile.find(name, Places.ofThisUser().home()));
+            if (experiment.isPresent()
+                    && Stream.of(servers, brokers, controllers).anyMatch(Optional::isPresent)) {
+                throw new IllegalArgumentException(
+                        "The first line of an experiment gives its servers. Change them there.");
+            }
+            return new Prompt.Start(
+                    Quorumbook.course(spec),
+                    Optional.of(experiment
+                            .map(ExperimentFile::cluster)
+                            .orElseGet(new PlayOptions(kind, servers, brokers, controllers)::cluster)),
+                    experiment,
+                    Quorumbook.language(spec),
+                    Quorumbook.opensPage(spec),
+                    Quorumbook.pagePort(spec));
         } catch (IllegalArgumentException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }

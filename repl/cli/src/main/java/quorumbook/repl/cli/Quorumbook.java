@@ -238,6 +238,7 @@ public final class Quorumbook implements Callable<Integer> {
     public Integer call() {
         classPath.apply(ownSpec);
         return prompt.open(
-                runtime.choice(), new Prompt.Start(course, Optional.empty(), language, web, pagePort(ownSpec)));
+                runtime.choice(),
+                new Prompt.Start(course, Optional.empty(), Optional.empty(), language, web, pagePort(ownSpec)));
     }
 }

@@ -22,8 +22,9 @@ class PlayCliTest extends Listening {
     @CsvSource(delimiter = '~', textBlock = """
             play                              ~ 3 ZooKeeper servers and one Kafka broker
             play zookeeper --servers 1        ~ one ZooKeeper server
-            play kafka --brokers=3            ~ 3 Kafka brokers
-            play --servers 5 both --brokers 2 ~ 5 ZooKeeper servers and 2 Kafka brokers
+            play kafka --brokers=3            ~ 3 Kafka brokers and one controller
+            play kafka --brokers 3 --controllers 0 ~ 3 Kafka brokers
+            play --servers 5 both --brokers 2 ~ 5 ZooKeeper servers and 2 Kafka brokers and one controller
             """)
     void theArgumentsDescribeTheCluster(String line, String cluster) {
         assertThat(run(line)).isZero();
@@ -32,7 +33,7 @@ class PlayCliTest extends Listening {
 
     @ParameterizedTest
     @CsvSource(delimiter = '~', textBlock = """
-            play redis                 ~ there are zookeeper, kafka and both
+            play redis                 ~ The playgrounds are zookeeper, kafka and both
             play --servers 0           ~ --servers takes a number from 1 to 5, not '0'
             play --brokers 6           ~ --brokers takes a number from 1 to 5
             play --brokers many        ~ --brokers takes a number from 1 to 5

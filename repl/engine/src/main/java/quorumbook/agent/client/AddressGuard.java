@@ -61,7 +61,10 @@ public final class AddressGuard {
 
     private static boolean hasPort(Environment environment, String port) {
         return Stream.concat(
-                        Stream.of(environment.connectString(), environment.bootstrapServers()),
+                        Stream.of(
+                                environment.connectString(),
+                                environment.bootstrapServers(),
+                                environment.otherAddresses()),
                         environment.values().values().stream())
                 .flatMap(value -> Stream.of(value.split("[:,/]")))
                 .anyMatch(port::equals);

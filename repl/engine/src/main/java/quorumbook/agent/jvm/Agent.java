@@ -19,6 +19,7 @@ import quorumbook.agent.stdio.StandardInput;
 import quorumbook.agent.stdio.StandardOutput;
 import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.thread.TaskThread;
+import quorumbook.agent.trace.SendLog;
 import quorumbook.agent.tunnel.TunnelListener;
 import quorumbook.agent.worker.ReportSender;
 import quorumbook.agent.worker.WorkerLogs;
@@ -112,6 +113,9 @@ public final class Agent {
     }
 
     private void executeCommands() {
+        if (System.getProperty(SendLog.FOLDER) != null) {
+            SendLog.install();
+        }
         try {
             while (true) {
                 byte[] command = pendingCommands.take();

@@ -6,8 +6,17 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The addresses and the given values of a program, as {@link CommandType#CONNECT} carries them. */
-public record Environment(String connectString, String bootstrapServers, Map<String, String> values) {
+/**
+ * The addresses and the given values of a program, as {@link CommandType#CONNECT} carries them.
+ *
+ * @param otherAddresses further addresses of the same servers, separated by commas
+ */
+public record Environment(
+        String connectString, String bootstrapServers, Map<String, String> values, String otherAddresses) {
+    public Environment(String connectString, String bootstrapServers, Map<String, String> values) {
+        this(connectString, bootstrapServers, values, "");
+    }
+
     public void write(DataOutput out) throws IOException {
         Wire.writeText(out, connectString);
         Wire.writeText(out, bootstrapServers);
@@ -15,6 +24,7 @@ public record Environment(String connectString, String bootstrapServers, Map<Str
             Wire.writeText(out, each.getKey());
             Wire.writeText(out, each.getValue());
         });
+        Wire.writeText(out, otherAddresses);
     }
 
     public static Environment read(DataInputStream in) throws IOException {
@@ -24,6 +34,6 @@ public record Environment(String connectString, String bootstrapServers, Map<Str
         for (int left = in.readInt(); left > 0; left--) {
             values.put(Wire.readText(in), Wire.readText(in));
         }
-        return new Environment(connectString, bootstrapServers, Map.copyOf(values));
+        return new Environment(connectString, bootstrapServers, Map.copyOf(values), Wire.readText(in));
     }
 }

@@ -1,23 +1,48 @@
 package quorumbook.repl.attempt;
 
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
+import quorumbook.labs.fault.ClientNetwork;
 import quorumbook.repl.engine.Connections;
 
 /** Builds the {@link Connections} through which the learner's Java reaches the cluster of an attempt. */
-final class AttemptConnections {
+public final class AttemptConnections {
     private AttemptConnections() {}
 
     static Connections of(Attempt attempt) {
+        Set<String> others = new HashSet<>(brokers(attempt.cluster()));
+        outside(attempt)
+                .ifPresent(network -> network.addresses().values().forEach(address -> others.add(address.toString())));
         return new Connections(
                 attempt.cluster().connectString(),
                 attempt.cluster().bootstrapServers(),
                 attempt.given().values(),
-                brokers(attempt.cluster()));
+                others);
+    }
+
+    /** The way of programs outside the workbook to the servers. Only the playground has one. */
+    public static Optional<ClientNetwork> outside(Attempt attempt) {
+        return attempt.bench().findBackground(ClientNetwork.class);
+    }
+
+    /** The address of each node, as the learner is told it. */
+    public static Map<NodeId, Endpoint> printed(Attempt attempt) {
+        Map<NodeId, Endpoint> addresses = new TreeMap<>();
+        attempt.cluster()
+                .spec()
+                .nodes()
+                .forEach(node -> addresses.put(node.id(), attempt.cluster().client(node.id())));
+        outside(attempt).ifPresent(network -> addresses.putAll(network.addresses()));
+        return addresses;
     }
 
     /**

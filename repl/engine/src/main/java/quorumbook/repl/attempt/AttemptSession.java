@@ -2,6 +2,7 @@ package quorumbook.repl.attempt;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.fault.ClientNetwork;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Drill;
@@ -50,6 +52,9 @@ public final class AttemptSession {
     private final UntypedChanges changes = new UntypedChanges(typedLines);
     private final CleanUpWait cleanUp = new CleanUpWait();
     private final SessionReplicas replicas = new SessionReplicas(this);
+    private final ClientEvents clientEvents = new ClientEvents(this::hasFault);
+    private final Pauses pauses = new Pauses();
+    private final Map<NodeId, String> rolesAtFault = new LinkedHashMap<>();
     private volatile boolean started;
     private volatile boolean serversDeferred;
     private volatile Optional<String> infrastructureFailure = Optional.empty();
@@ -73,6 +78,10 @@ public final class AttemptSession {
             timelineEvents.begin();
             serversDeferred = isWelcome() && !host.startsWelcomeEarly();
             host.activate(this, serversDeferred ? Optional.empty() : lab, seed);
+            if (isPlayground()) {
+                interpreters().tools().jobs().reuseNumbers();
+                interpreters().tools().jobs().reportTo(clientEvents);
+            }
             started = true;
         }
     }
@@ -80,6 +89,32 @@ public final class AttemptSession {
     /** Whether this is the session of the welcome lesson; see {@link PracticeCluster#WELCOME}. */
     public boolean isWelcome() {
         return hasLab() && !hasExercise() && lab().id().equals(PracticeCluster.WELCOME);
+    }
+
+    public boolean isPlayground() {
+        return hasLab() && lab().id().equals(PracticeCluster.PLAYGROUND);
+    }
+
+    /** The events of the playground's jobs and outside programs. */
+    public ClientEvents clientEvents() {
+        return clientEvents;
+    }
+
+    /** The role, such as {@code leader orders}, that each server had when a command broke it. The caller may change the map. */
+    public Map<NodeId, String> rolesAtFault() {
+        return rolesAtFault;
+    }
+
+    /** Whether a server, a job or the outside programs have a fault now. Never blocks. */
+    boolean hasFault() {
+        return interpreters().tools().jobs().hasFault()
+                || attemptIfReady()
+                        .flatMap(AttemptConnections::outside)
+                        .filter(ClientNetwork::isIsolated)
+                        .isPresent()
+                || observation().stream()
+                        .flatMap(seen -> seen.servers().stream())
+                        .anyMatch(server -> server.condition() != Condition.RUNNING);
     }
 
     /**
@@ -323,7 +358,7 @@ public final class AttemptSession {
     public History historyForDisplay() throws InterruptedException {
         Attempt attempt = attempt();
         recordZooKeeperSessions();
-        return timelineEvents.mergeWith(attempt, latestReport().map(Report::history), replicas.events());
+        return timelineEvents.mergeWith(attempt, latestReport().map(Report::history), replicas.events(), clientEvents);
     }
 
     /** Whether {@code /try} is running the lesson's lines. They run like typed lines, but are not part of the learner's work. */
@@ -345,12 +380,28 @@ public final class AttemptSession {
         if (isTypedExercise()) {
             changes.beforeLine(input.strip(), attemptIfReady());
         }
+        recordPause();
         typedLines.add(input.strip());
         if (hasClusterSettled()) {
             typedLines.addFact(new Fact.AfterSettling());
         }
         timelineEvents.addInput(input.strip());
         listener.inputRecorded();
+    }
+
+    /** Records an input that only {@code /save} in the playground needs, such as the start of a job. */
+    public void recordInPlayground(String input) {
+        if (isPlayground()) {
+            recordInput(input);
+        }
+    }
+
+    /** In the playground, records the time since the last recorded input. */
+    public void recordPause() {
+        if (isPlayground()) {
+            pauses.take(this).forEach(typedLines::add);
+            typedLines.inputEnded();
+        }
     }
 
     public SessionReplicas replicas() {
@@ -367,10 +418,11 @@ public final class AttemptSession {
         recordZooKeeperSessions();
         if (typedLines.isLastLineRunning()) {
             lastLineEnd = Instant.now();
+            pauses.restart();
         }
         attemptIfReady().ifPresent(attempt -> {
             cleanUp.inputEnded(attempt);
-            typedLines.recordAddresses(attempt.cluster());
+            typedLines.recordAddresses(attempt);
             if (typedLines.isLastLineRunning()) {
                 changes.afterLine(attempt);
                 replicas.afterInput();

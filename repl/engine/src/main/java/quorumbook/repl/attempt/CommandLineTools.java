@@ -13,6 +13,7 @@ import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.LearnerSettings;
 import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.kafka.ConsumerJob;
@@ -23,6 +24,7 @@ import quorumbook.repl.input.InputReader;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
 import quorumbook.repl.input.ZkFileLine;
+import quorumbook.repl.runtime.LearnerArchive;
 
 /** ZooKeeper's shell and Kafka's tools, with the pipes and background jobs of their command lines. */
 public final class CommandLineTools {
@@ -31,11 +33,22 @@ public final class CommandLineTools {
     private final Pipes pipes;
     private final Optional<Path> copyFolder;
     private final BackgroundJobs jobs;
+    private final List<String> jobOptions;
     private volatile Optional<Attempt> connectedAttempt = Optional.empty();
     private volatile boolean kafkaIsRunning;
 
-    /** @param copyFolder the folder for copies of servers' files; empty if the tools cannot read this machine's files */
-    CommandLineTools(ZkTool zk, KafkaTools kafka, Pipes pipes, Optional<Path> copyFolder, Output screen) {
+    /**
+     * @param copyFolder the folder for copies of servers' files; empty if the tools cannot read this machine's files
+     * @param jobOptions further options for the JVMs of Java jobs
+     */
+    CommandLineTools(
+            ZkTool zk,
+            KafkaTools kafka,
+            Pipes pipes,
+            Optional<Path> copyFolder,
+            List<String> jobOptions,
+            Output screen) {
+        this.jobOptions = jobOptions;
         this.zk = zk;
         this.kafka = kafka;
         this.pipes = pipes;
@@ -137,8 +150,16 @@ public final class CommandLineTools {
 
     /** Starts the console consumer as a background job, and returns the job's number. */
     public int startJob(Pipeline consumer) {
-        String brokers = connectedAttempt.orElseThrow().cluster().bootstrapServers();
-        return jobs.start(consumer.command(), output -> ConsumerJob.of(consumer, brokers, kafka, output));
+        return jobs.start(
+                consumer.command(),
+                output -> ProxiedJob.of(
+                        connectedAttempt,
+                        (cluster, ownAddresses) -> ConsumerJob.of(
+                                consumer,
+                                ownAddresses.apply(consumer.command()),
+                                cluster.bootstrapServers(),
+                                kafka,
+                                output)));
     }
 
     /** Runs the Java inputs as a background job with its own Java session, and returns the job's number. */
@@ -148,7 +169,17 @@ public final class CommandLineTools {
                 .map(Attempt::lab)
                 .filter(lab -> lab.programs() > 0)
                 .map(lab -> new ProgramDraft("", InputReader.write(java), RequiredMethods.ofAllChecks(lab), cluster));
-        return jobs.start(command, output -> new JavaJob(java, program, Optional.empty(), cluster, output));
+        return jobs.start(
+                command,
+                output -> ProxiedJob.of(
+                        connectedAttempt,
+                        (ownCluster, ownAddresses) -> new JavaJob(
+                                java.stream().map(ownAddresses).toList(),
+                                program,
+                                Optional.empty(),
+                                ownCluster,
+                                jobSettings(),
+                                output)));
     }
 
     /** Runs the call of the learner's program as a background job, and returns the job's number. */
@@ -160,7 +191,12 @@ public final class CommandLineTools {
         jobs.reuseNumbers();
         return jobs.start(
                 call.java().replaceAll("\\s*\n\\s*", " "),
-                output -> new JavaJob(call.definitions(), Optional.of(program), Optional.of(call), cluster, output));
+                output -> new JavaJob(
+                        call.definitions(), Optional.of(program), Optional.of(call), cluster, jobSettings(), output));
+    }
+
+    private LearnerSettings jobSettings() {
+        return LearnerArchive.settings().withOptions(jobOptions);
     }
 
     private String withBrokerFiles(String command) {

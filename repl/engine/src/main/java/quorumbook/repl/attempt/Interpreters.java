@@ -93,22 +93,29 @@ public final class Interpreters implements AutoCloseable {
 
     /** Like {@link #of(AppContext, Screen)}, but uses the JVMs of that {@link AttemptResources}. */
     public static Interpreters of(AppContext app, AttemptResources resources, Screen screen) {
+        return of(app, resources, screen, List.of());
+    }
+
+    /** @param jvmOptions for the JVMs of the prompt's Java, the tools and the jobs */
+    public static Interpreters of(AppContext app, AttemptResources resources, Screen screen, List<String> jvmOptions) {
 
         ScreenOutput output = new ScreenOutput(screen);
         ProcessLauncher launcher = new ProcessLauncher();
         Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools kafka = KafkaTools.open(
-                () -> ClassPaths.kafkaTools(app.places().home()),
-                ToolsArchive.fromLauncher(),
-                resources.toolsJvms(),
-                pipes);
+                        () -> ClassPaths.kafkaTools(app.places().home()),
+                        ToolsArchive.fromLauncher(),
+                        resources.toolsJvms(),
+                        pipes)
+                .withOptions(jvmOptions);
         Path copies = app.run().folder().resolve("copies-" + COPY_FOLDER_COUNTER.incrementAndGet());
         return new Interpreters(
                 output,
                 resources.warmPool(),
-                () -> LearnerJava.open(LearnerArchive.settings().withLauncher(launcher), output),
+                () -> LearnerJava.open(
+                        LearnerArchive.settings().withOptions(jvmOptions).withLauncher(launcher), output),
                 launcher::firstFailure,
-                new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), output),
+                new CommandLineTools(ZkTool.open(pipes), kafka, pipes, Optional.of(copies), jvmOptions, output),
                 Optional.empty(),
                 List.of(launcher, resources.workerLauncher()));
     }
@@ -132,7 +139,7 @@ public final class Interpreters implements AutoCloseable {
                 WorkerJvmPool.of(sandbox.settings()),
                 () -> LearnerJava.open(sandbox.settings(), output, app.compilers()),
                 sandbox.launcher()::firstFailure,
-                new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), output),
+                new CommandLineTools(ZkTool.open(pipes).confined(), kafka, pipes, Optional.empty(), List.of(), output),
                 Optional.of(sandbox),
                 List.of());
     }

@@ -7,12 +7,13 @@ import java.util.concurrent.TimeUnit;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.engine.Connections;
 import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.program.ProgramDraft;
 import quorumbook.repl.engine.result.Evaluation;
 import quorumbook.repl.engine.result.Result;
 import quorumbook.repl.engine.snippet.LearnerJava;
+import quorumbook.repl.engine.snippet.LearnerSettings;
 import quorumbook.repl.engine.tools.JobProcess;
-import quorumbook.repl.runtime.LearnerArchive;
 
 /** A background job, started with {@code &}, that runs a Java file or a call. Like a Java program, it ends with its last thread. */
 final class JavaJob implements JobProcess {
@@ -36,13 +37,14 @@ final class JavaJob implements JobProcess {
             Optional<ProgramDraft> program,
             Optional<ProgramCall> call,
             Connections cluster,
+            LearnerSettings settings,
             Output output) {
         this.call = call;
         this.hasZooKeeper = cluster.hasZooKeeper();
         this.inputs = inputs;
         this.output = output;
         this.program = program;
-        this.java = LearnerJava.open(LearnerArchive.settings(), output);
+        this.java = LearnerJava.open(settings, output);
         java.connect(cluster);
         java.stopEndsProgram(true);
     }
@@ -88,6 +90,11 @@ final class JavaJob implements JobProcess {
     @Override
     public boolean hasReturned() {
         return hasReturned;
+    }
+
+    @Override
+    public Optional<ChildJvm> jvm() {
+        return java.jvm();
     }
 
     @Override

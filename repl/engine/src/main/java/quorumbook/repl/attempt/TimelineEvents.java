@@ -47,7 +47,8 @@ final class TimelineEvents {
     }
 
     /** Merges the attempt's history with all other known events. The result is unordered and has no duplicates. */
-    History mergeWith(Attempt attempt, Optional<History> checkedHistory, List<Event> discardEvents) {
+    History mergeWith(
+            Attempt attempt, Optional<History> checkedHistory, List<Event> discardEvents, ClientEvents clients) {
         Set<Event> all = new LinkedHashSet<>(discardEvents);
         Instant from;
         synchronized (this) {
@@ -62,7 +63,8 @@ final class TimelineEvents {
                             ? elections(attempt, server)
                             : controllers(attempt, server.id()));
         }
-        all.addAll(sessionEnds(attempt));
+        all.addAll(endsOfOwnSessions(attempt));
+        all.addAll(clients.all(attempt, () -> sessionEnds(attempt)));
         return new History(
                 attempt.given(),
                 all.stream().filter(event -> !event.at().isBefore(from)).toList());
@@ -89,20 +91,25 @@ final class TimelineEvents {
                 .toList();
     }
 
-    /** The ends of the sessions that the learner opened. Every up-to-date server stores the same events, so duplicates are removed. */
-    private static List<Event> sessionEnds(Attempt attempt) {
+    private static List<Event.SessionEnded> endsOfOwnSessions(Attempt attempt) {
         Set<Long> openedSessionIds = attempt.history().all(Event.SessionOpened.class).stream()
                 .map(Event.SessionOpened::session)
                 .collect(Collectors.toSet());
         return openedSessionIds.isEmpty()
                 ? List.of()
-                : attempt.cluster().spec().nodes().stream()
-                        .map(NodeSpec::id)
-                        .filter(id -> id.kind() == NodeId.Kind.ZK)
-                        .flatMap(id -> Stored.on(attempt.cluster(), id).sessionEnds().stream())
+                : sessionEnds(attempt).stream()
                         .filter(end -> openedSessionIds.contains(end.session()))
-                        .distinct()
-                        .<Event>map(end -> new Event.SessionEnded(end.at(), end.session(), end.zxid(), end.expired()))
                         .toList();
+    }
+
+    /** Every up-to-date server stores the same events, so duplicates are removed. */
+    private static List<Event.SessionEnded> sessionEnds(Attempt attempt) {
+        return attempt.cluster().spec().nodes().stream()
+                .map(NodeSpec::id)
+                .filter(id -> id.kind() == NodeId.Kind.ZK)
+                .flatMap(id -> Stored.on(attempt.cluster(), id).sessionEnds().stream())
+                .distinct()
+                .map(end -> new Event.SessionEnded(end.at(), end.session(), end.zxid(), end.expired()))
+                .toList();
     }
 }

@@ -4,11 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import quorumbook.labs.cluster.Cluster;
+import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
-import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.input.ShellCommand;
 
 /** The lines typed in an attempt, oldest first, including the standard input that was typed for the tools that they ran. */
@@ -59,6 +57,13 @@ public final class TypedLines {
         }
     }
 
+    /** Records the running input in another form, if it is recorded. */
+    public void rewriteRunningInput(String text) {
+        if (isLastLineRunning) {
+            replaceLast(line -> line.withText(text));
+        }
+    }
+
     /** Removes the running input, which had no effect. The facts about events before it move to the next line. */
     public void dropRunningInput() {
         if (isLastLineRunning) {
@@ -88,11 +93,9 @@ public final class TypedLines {
         isLastLineRunning = false;
     }
 
-    void recordAddresses(Cluster cluster) {
+    void recordAddresses(Attempt attempt) {
         if (addresses.isEmpty()) {
-            addresses = cluster.spec().nodes().stream()
-                    .map(NodeSpec::id)
-                    .collect(Collectors.toUnmodifiableMap(node -> node, cluster::client));
+            addresses = AttemptConnections.printed(attempt);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.lessons.LessonId;
 
@@ -11,12 +12,14 @@ import quorumbook.lessons.LessonId;
 public final class CommonQuestions {
     private static final Pattern LESSON = Pattern.compile("]\\(([a-z0-9/-]+)\\.md\\)");
 
+    private static final Pattern EXPERIMENT = Pattern.compile("]\\(experiments/([a-z-]+)\\.jsh\\)");
+
     /**
-     * One row of the table: a question, and the lessons that the row links to.
+     * One row of the table: a question, and the lessons and the experiment that the row links to.
      *
      * @param english the question, as one line of Markdown
      */
-    public record Entry(String english, List<LessonId> lessons) {}
+    public record Entry(String english, List<LessonId> lessons, Optional<String> experiment) {}
 
     private CommonQuestions() {}
 
@@ -28,7 +31,12 @@ public final class CommonQuestions {
                         LESSON.matcher(row)
                                 .results()
                                 .map(link -> LessonId.of(link.group(1)))
-                                .toList()))
+                                .toList(),
+                        EXPERIMENT
+                                .matcher(row)
+                                .results()
+                                .map(link -> link.group(1))
+                                .findFirst()))
                 .toList();
     }
 }

@@ -8,6 +8,7 @@ import quorumbook.labs.LabId;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
+import quorumbook.labs.fault.ClientNetwork;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.lessons.Lesson;
@@ -17,6 +18,8 @@ public record PracticeCluster(LabId id, ClusterSpec cluster) implements Lab {
     /** The lesson that opens by default. It opens even for a script, or for a user who only wants to run Java or another lesson. */
     public static final LabId WELCOME = LabId.of("welcome/first-steps");
 
+    public static final LabId PLAYGROUND = LabId.of("playground/play");
+
     PracticeCluster(LabId id, Lesson.Servers servers) {
         this(id, servers.kafka() ? KRaft.combined(servers.count()) : Ensemble.of(servers.count()));
     }
@@ -24,6 +27,14 @@ public record PracticeCluster(LabId id, ClusterSpec cluster) implements Lab {
     @Override
     public Given given(long seed) {
         return Given.from(seed).done();
+    }
+
+    /** Opens the playground's addresses for programs outside the workbook. They are proxies, so that those programs can be isolated. */
+    @Override
+    public void prepare(Bench bench) {
+        if (id.equals(PLAYGROUND)) {
+            bench.runInBackground(ClientNetwork.onStandardPorts(bench.cluster()));
+        }
     }
 
     @Override

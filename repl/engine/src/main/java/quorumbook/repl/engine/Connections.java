@@ -3,6 +3,7 @@ package quorumbook.repl.engine;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import quorumbook.agent.protocol.Environment;
@@ -15,7 +16,7 @@ import quorumbook.labs.cluster.NodeId;
  * @param connectString the ensemble's addresses; empty if the cluster has no ZooKeeper
  * @param bootstrapServers the brokers' addresses; empty if the cluster has no Kafka
  * @param given the values that the exercise gives, by name
- * @param otherAddresses further addresses that the servers advertise, each as {@code host:port}
+ * @param otherAddresses further addresses that the servers advertise or the playground prints, each as {@code host:port}
  */
 public record Connections(
         String connectString, String bootstrapServers, Map<String, String> given, Set<String> otherAddresses) {
@@ -67,6 +68,6 @@ public record Connections(
     }
 
     public Environment environment() {
-        return new Environment(connectString, bootstrapServers, given);
+        return new Environment(connectString, bootstrapServers, given, String.join(",", new TreeSet<>(otherAddresses)));
     }
 }

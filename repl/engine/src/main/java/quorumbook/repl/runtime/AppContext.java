@@ -47,7 +47,6 @@ public final class AppContext implements AutoCloseable {
     private Optional<SandboxProvider> provider = Optional.empty();
     private Optional<CompilerPool> compilers = Optional.empty();
     private Optional<Backends.Chosen> chosenRuntime = Optional.empty();
-    private Optional<Backend> standardPortsBackend = Optional.empty();
 
     // A separate lock, so that close() need not wait while the leftover servers of earlier runs are being stopped.
     private final Object cleanupLock = new Object();
@@ -166,15 +165,13 @@ public final class AppContext implements AutoCloseable {
 
     /** Creates a separate set of clusters and JVMs for one of several parallel jobs. Closing this object closes that set too. */
     public synchronized AttemptResources newResources() {
-        return newResources(chosenRuntime().backend());
-    }
-
-    /** Like {@link #newResources()}, with clusters on ports 2181 and 9092 if those are free. */
-    public synchronized AttemptResources newResourcesOnStandardPorts() {
-        if (standardPortsBackend.isEmpty()) {
-            standardPortsBackend = Optional.of(chosenRuntime().backend().onStandardPorts());
+        if (closed) {
+            throw new ClusterException(CLOSING);
         }
-        return newResources(standardPortsBackend.get());
+        Backend backend = chosenRuntime().backend();
+        AttemptResources resources = new AttemptResources(() -> backend, run);
+        jobResources.add(resources);
+        return resources;
     }
 
     /** Starts a Kafka node that belongs to no exercise, always as a process. Closing this context also stops the node. */
@@ -186,15 +183,6 @@ public final class AppContext implements AutoCloseable {
                 Backends.choose(RuntimeChoice.PROCESSES).backend().launchBroker(run, settings);
         brokers.add(broker);
         return broker;
-    }
-
-    private AttemptResources newResources(Backend backend) {
-        if (closed) {
-            throw new ClusterException(CLOSING);
-        }
-        AttemptResources resources = new AttemptResources(() -> backend, run);
-        jobResources.add(resources);
-        return resources;
     }
 
     /**

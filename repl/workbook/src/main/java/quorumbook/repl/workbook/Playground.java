@@ -1,16 +1,15 @@
 package quorumbook.repl.workbook;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import quorumbook.labs.Attempt;
+import quorumbook.agent.trace.SendLog;
 import quorumbook.labs.Lab;
-import quorumbook.labs.LabId;
-import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.labs.cluster.Condition;
-import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.labs.cluster.StandardPort;
+import quorumbook.labs.cluster.Software;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
@@ -27,27 +26,33 @@ import quorumbook.repl.runtime.AttemptResources;
  * open lesson or the stored progress.
  */
 public final class Playground implements AutoCloseable {
-    public static final LabId ID = LabId.of("playground/play");
-
     private final AttemptResources resources;
     private final SessionHost host;
     private final Lab lab;
+    private final Path sendLogs;
     private volatile AttemptSession session;
-    private final List<Runnable> portReleaseActions = new ArrayList<>();
+    private volatile Instant began = Instant.now();
 
     /** Starts the servers in the background. */
     Playground(AppContext app, Screen screen, ClusterSpec cluster) {
-        resources = app.newResourcesOnStandardPorts();
+        try {
+            sendLogs = Files.createTempDirectory(app.run().folder(), "sends");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        resources = app.newResources();
+        List<String> jvmOptions = cluster.software().contains(Software.KAFKA)
+                ? List.of("-D" + SendLog.FOLDER + "=" + sendLogs)
+                : List.of();
         host = new SessionHost(
                 () -> {
-                    // The servers of a playground that was killed may still have the standard ports.
                     app.removeLeftovers().forEach(sentence -> screen.showEvent(Page.of(Span.faint(sentence))));
                     return resources.clusters();
                 },
-                Interpreters.of(app, resources, screen),
+                Interpreters.of(app, resources, screen, jvmOptions),
                 screen,
                 AnswerWords.NONE);
-        lab = new PracticeCluster(ID, cluster);
+        lab = new PracticeCluster(PracticeCluster.PLAYGROUND, cluster);
         session = host.start(lab, 0);
     }
 
@@ -55,33 +60,20 @@ public final class Playground implements AutoCloseable {
         return session;
     }
 
+    /** The folder in which each JVM writes its {@link SendLog}. */
+    public Path sendLogs() {
+        return sendLogs;
+    }
+
+    /** When the cluster was last empty. */
+    public Instant began() {
+        return began;
+    }
+
     /** Starts again on a clean cluster. */
     public void reset() {
-        freePorts();
         session = host.start(lab, 0);
-    }
-
-    /** The standard ports of the cluster's nodes, whether or not they were free. */
-    public static List<StandardPort> standardPorts(ClusterSpec spec) {
-        return spec.nodes().stream()
-                .map(NodeSpec::id)
-                .flatMap(node -> StandardPort.of(node).stream())
-                .toList();
-    }
-
-    /** Binds the standard ports of servers that are down, so that no other program takes those ports before {@link #freePorts}. */
-    public void occupyPorts() {
-        Optional<Cluster> ready = session.attemptIfReady().map(Attempt::cluster);
-        ready.ifPresent(cluster -> standardPorts(cluster.spec()).stream()
-                .filter(port -> cluster.client(port.node()).port() == port.number())
-                .filter(port -> List.of(Condition.STOPPED, Condition.DIED).contains(cluster.condition(port.node())))
-                .forEach(port -> port.occupy().ifPresent(portReleaseActions::add)));
-    }
-
-    /** Releases the ports that {@link #occupyPorts} has bound. Must be called before anything that may start a server. */
-    public void freePorts() {
-        portReleaseActions.forEach(Runnable::run);
-        portReleaseActions.clear();
+        began = Instant.now();
     }
 
     /** Stops the playground's clients, then its servers. */
@@ -89,8 +81,6 @@ public final class Playground implements AutoCloseable {
     public void close() {
         try (resources) {
             host.close();
-        } finally {
-            freePorts();
         }
     }
 }

@@ -19,6 +19,8 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.classroom.learner.ClassroomLink;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.course.Experiments;
+import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.page.MirroredScreen;
 import quorumbook.repl.page.MutedScreen;
 import quorumbook.repl.page.Screen;
@@ -149,12 +151,23 @@ public final class Workbook implements AutoCloseable {
 
     /** The id of the playground, or else of the lesson. */
     public LabId location() {
-        return playground.isPresent() ? Playground.ID : LabId.of(lesson().id().toString());
+        return playground.isPresent()
+                ? PracticeCluster.PLAYGROUND
+                : LabId.of(lesson().id().toString());
     }
 
     /** The Java definitions of the playground, or else of the lesson. */
     public List<String> definitions() throws InterruptedException {
         return playground.isPresent() ? session().interpreters().definitions() : lesson().definitions();
+    }
+
+    /** The experiments that every edition has. */
+    public List<Experiments.Entry> experiments() {
+        return Experiments.in(home());
+    }
+
+    public Path home() {
+        return app.places().home();
     }
 
     public Optional<Playground> playground() {

@@ -75,7 +75,8 @@ public final class JvmFlags {
                         "-XX:ReservedCodeCacheSize=32m");
     }
 
-    private static List<String> properties(Software software) {
+    /** The system properties that configure the server, without that of its log. */
+    public static List<String> properties(Software software) {
         return switch (software) {
             case ZOOKEEPER ->
                 List.of(

@@ -21,9 +21,7 @@ record ZooKeeperConfig(Ensemble ensemble) {
                 .with("maxClientCnxns", 300)
                 .with("admin.enableServer", false)
                 .with("4lw.commands.whitelist", "*");
-        return (ensemble.isStandalone()
-                        ? withStandaloneSettings(text, layout)
-                        : withEnsembleSettings(text, node, layout))
+        return (ensemble.isStandalone() ? withClientPort(text, layout) : withEnsembleSettings(text, node, layout))
                 .text();
     }
 
@@ -31,7 +29,7 @@ record ZooKeeperConfig(Ensemble ensemble) {
         return (node.serverId() + "\n").getBytes(UTF_8);
     }
 
-    private static PropertiesText withStandaloneSettings(PropertiesText text, Layout layout) {
+    private static PropertiesText withClientPort(PropertiesText text, Layout layout) {
         Endpoint client = layout.bindAddresses().client();
         PropertiesText withPort = text.with("clientPort", client.port());
         return client.host().isEmpty() ? withPort : withPort.with("clientPortAddress", client.host());
@@ -48,7 +46,11 @@ record ZooKeeperConfig(Ensemble ensemble) {
         if (ensemble.isReconfigurable()) {
             servers = servers.with("DigestAuthenticationProvider.superDigest", SuperUser.digest());
         }
-        servers = servers.comment("host:quorum port:election port:duty;client port");
+        if (hasSeparateClientPort()) {
+            servers = withClientPort(servers, layout).comment("host:quorum port:election port:duty");
+        } else {
+            servers = servers.comment("host:quorum port:election port:duty;client port");
+        }
         // A spare (not yet a member) is listed only in its own file, so that spare servers cannot form a majority of
         // their own.
         List<NodeSpec> listedServers = ensemble.nodes().stream()
@@ -63,9 +65,15 @@ record ZooKeeperConfig(Ensemble ensemble) {
         return servers;
     }
 
-    private static String serverEntry(NodeSpec peer, NodeAddresses addresses, Endpoint client) {
+    /** The servers then publish no client addresses, so Curator keeps the addresses of the playground's proxies. */
+    private boolean hasSeparateClientPort() {
+        return ensemble.settings().equals(UsualSettings.ZOOKEEPER);
+    }
+
+    private String serverEntry(NodeSpec peer, NodeAddresses addresses, Endpoint client) {
         String duty = peer.duty() == Duty.OBSERVER ? "observer" : "participant";
         String clientAddress = client.host().isEmpty() ? String.valueOf(client.port()) : Layout.format(client);
-        return addresses.peers() + ":" + addresses.votes().port() + ":" + duty + ";" + clientAddress;
+        return addresses.peers() + ":" + addresses.votes().port() + ":" + duty
+                + (hasSeparateClientPort() ? "" : ";" + clientAddress);
     }
 }

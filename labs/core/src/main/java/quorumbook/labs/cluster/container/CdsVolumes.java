@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
@@ -70,7 +69,7 @@ record CdsVolumes(Engine engine, Labels labels, ImageInfoCache cache) {
                         .withName(volume(image))
                         .withLabels(labels.ofOwner())
                         .exec());
-        try (ContainerDriver driver = launch.begin(ClientPorts.RANDOM)) {
+        try (ContainerDriver driver = launch.begin()) {
             driver.lowerPriority();
             new DriverCluster(driver).awaitReady(READY_TIMEOUT, Progress.silent());
             driver.stopWith(writingNode(software).id(), node -> node.stop(STOP_TIMEOUT_SECONDS));

@@ -22,7 +22,6 @@ import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Backends;
 import quorumbook.labs.cluster.Capability;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -50,7 +49,7 @@ public final class ContainerBackend implements Backend {
     private static final AtomicBoolean RYUK_REQUESTED = new AtomicBoolean();
 
     private final Map<String, String> environment;
-    private final ClientPorts clientPorts;
+
     private final Optional<Path> state;
     /** The kinds of server that have already started on this engine and answered on their ports. */
     private final Set<Software> verifiedSoftware = ConcurrentHashMap.newKeySet();
@@ -64,23 +63,18 @@ public final class ContainerBackend implements Backend {
     }
 
     ContainerBackend(Map<String, String> environment) {
-        this(environment, ClientPorts.RANDOM, Optional.empty());
+        this(environment, Optional.empty());
     }
 
-    private ContainerBackend(Map<String, String> environment, ClientPorts clientPorts, Optional<Path> state) {
+    private ContainerBackend(Map<String, String> environment, Optional<Path> state) {
         this.environment = Map.copyOf(environment);
-        this.clientPorts = clientPorts;
+
         this.state = state;
     }
 
     @Override
-    public Backend onStandardPorts() {
-        return new ContainerBackend(environment, ClientPorts.STANDARD, state);
-    }
-
-    @Override
     public Backend withState(Path folder) {
-        return new ContainerBackend(environment, clientPorts, Optional.of(folder));
+        return new ContainerBackend(environment, Optional.of(folder));
     }
 
     @Override
@@ -173,7 +167,7 @@ public final class ContainerBackend implements Backend {
         progress.phase("connecting to the Docker engine");
         CdsVolumes archives = archives(run);
         return new DriverCluster(
-                launch(spec, run, progress, (node, image) -> archives.of(image)).begin(clientPorts));
+                launch(spec, run, progress, (node, image) -> archives.of(image)).begin());
     }
 
     /** If the servers are stopped at first, a broken image would be noticed too late, so a temporary cluster tests each image first. */

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.Capability;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.ClusterSpec.Initially;
@@ -76,12 +75,9 @@ final class ContainerLaunch {
     }
 
     /** Creates the cluster and returns its driver. The nodes are running, unless the spec says that they are stopped at first. */
-    ContainerDriver begin(ClientPorts clientPorts) {
+    ContainerDriver begin() {
         for (int attempt = 1; ; attempt++) {
-            // Retry on random ports, because Docker may refuse a standard port every time, although it appears free to
-            // this JVM.
-            ClientPorts portChoice = attempt == 1 ? clientPorts : ClientPorts.RANDOM;
-            ContainerDriver driver = ShutdownGuard.runProtected(() -> create(portChoice));
+            ContainerDriver driver = ShutdownGuard.runProtected(this::create);
             try {
                 if (spec.initially() == Initially.RUNNING) {
                     progress.phase(Texts.of("starting {0}", spec.describe()));
@@ -104,12 +100,12 @@ final class ContainerLaunch {
         }
     }
 
-    private ContainerDriver create(ClientPorts clientPorts) {
+    private ContainerDriver create() {
         progress.phase(Texts.of("creating {0}", spec.describe()));
         String name = "quorumbook-" + labels.run() + "-" + CLUSTER_COUNTER.incrementAndGet();
         List<NodeSpec> specs = spec.nodes();
         List<NodeId> ids = specs.stream().map(NodeSpec::id).toList();
-        LoopbackPorts ports = LoopbackPorts.choose(ids, clientPorts);
+        LoopbackPorts ports = LoopbackPorts.choose(ids);
         Networks networks = Networks.create(engine, labels, name, ids);
         try {
             List<ContainerNode> created = Together.map(specs, node -> {

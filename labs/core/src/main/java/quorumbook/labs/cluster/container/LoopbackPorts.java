@@ -9,14 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
-import quorumbook.labs.cluster.StandardPort;
 
 /**
  * The client ports of a cluster's containers. They were free when chosen, and a {@link PortClaim} reserves each against other Quorumbook
@@ -34,40 +31,30 @@ final class LoopbackPorts implements AutoCloseable {
         this.claims = List.copyOf(claims);
     }
 
-    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts) {
-        return choose(nodes, clientPorts, System.getProperty("os.version", ""));
+    static LoopbackPorts choose(List<NodeId> nodes) {
+        return choose(nodes, System.getProperty("os.version", ""));
     }
 
-    static LoopbackPorts choose(List<NodeId> nodes, ClientPorts clientPorts, String kernelVersion) {
+    static LoopbackPorts choose(List<NodeId> nodes, String kernelVersion) {
         Map<NodeId, Integer> chosen = new HashMap<>();
         List<PortClaim> claims = new ArrayList<>();
         for (NodeId node : nodes) {
-            Optional<StandardPort> preferred = clientPorts.preferredFor(node);
-            PortClaim claim =
-                    kernelVersion.contains("microsoft-standard") ? claimWithoutBinding(preferred) : claim(preferred);
+            PortClaim claim = kernelVersion.contains("microsoft-standard")
+                    ? claimWithoutBinding()
+                    : PortClaim.onFreePort(ThreadLocalRandom.current());
             claims.add(claim);
             chosen.put(node, claim.port());
         }
         return new LoopbackPorts(chosen, claims);
     }
 
-    private static PortClaim claim(Optional<StandardPort> preferred) {
-        return preferred
-                .flatMap(StandardPort::claim)
-                .orElseGet(() -> PortClaim.onFreePort(ThreadLocalRandom.current()));
-    }
-
     /**
      * Claims a port on WSL 2 without a test bind. With mirrored networking, even a brief bind reserves the TCP port on Windows for 60 s
      * (GnsPortTracker.cpp), so Docker Desktop could not publish it. If a Windows program has the port, the launch tries other ports.
      */
-    private static PortClaim claimWithoutBinding(Optional<StandardPort> preferred) {
+    private static PortClaim claimWithoutBinding() {
         Set<Integer> used = portsInUse();
-        return preferred
-                .map(StandardPort::number)
-                .filter(port -> !used.contains(port))
-                .flatMap(PortClaim::on)
-                .orElseGet(() -> PortClaim.onFreePort(ThreadLocalRandom.current(), port -> !used.contains(port)));
+        return PortClaim.onFreePort(ThreadLocalRandom.current(), port -> !used.contains(port));
     }
 
     /** The TCP ports on which a Linux program listens. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import quorumbook.labs.cluster.Capability;
 import quorumbook.labs.cluster.Cluster;
@@ -45,6 +46,7 @@ public final class DriverCluster implements Cluster {
     private final LinkFaults links;
     private final DataBackups backups;
     private final VerbRules rules = new VerbRules(this);
+    private final Map<NodeId, Integer> restarts = new ConcurrentHashMap<>();
 
     public DriverCluster(ClusterDriver driver) {
         this.driver = driver;
@@ -89,9 +91,19 @@ public final class DriverCluster implements Cluster {
     public Proof start(NodeId node) {
         return operations.run("started", node, rules::mustNotRun, id -> {
             List<String> evidence = new ArrayList<>(ControllerStorage.formatIfNeeded(driver, id));
-            evidence.addAll(driver.start(id));
+            evidence.addAll(startAgain(id));
             return evidence;
         });
+    }
+
+    private List<String> startAgain(NodeId node) throws IOException, InterruptedException {
+        restarts.merge(node, 1, Integer::sum);
+        return driver.start(node);
+    }
+
+    @Override
+    public int restarts(NodeId node) {
+        return restarts.getOrDefault(node, 0);
     }
 
     @Override
@@ -122,7 +134,7 @@ public final class DriverCluster implements Cluster {
     public Proof restart(NodeId node) {
         return operations.run("restarted", node, rules::mustListen, id -> {
             List<String> evidence = new ArrayList<>(driver.stop(id));
-            evidence.addAll(driver.start(id));
+            evidence.addAll(startAgain(id));
             return evidence;
         });
     }

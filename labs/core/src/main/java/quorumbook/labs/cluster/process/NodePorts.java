@@ -8,7 +8,6 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.Software;
-import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.cluster.config.NodeAddresses;
 
 /** The reserved ports of one server. They stay the same for the life of its cluster. */
@@ -23,12 +22,10 @@ final class NodePorts {
         this.retryAdvice = retryAdvice;
     }
 
-    static NodePorts reserve(Software software, Ports ports, Optional<StandardPort> preferred) {
+    static NodePorts reserve(Software software, Ports ports) {
         int count = software == Software.ZOOKEEPER ? 3 : 2;
-        List<Ports.ReservedPort> reservedPorts = Stream.concat(
-                        preferred.flatMap(Ports::claim).stream(), Stream.generate(ports::reserve))
-                .limit(count)
-                .toList();
+        List<Ports.ReservedPort> reservedPorts =
+                Stream.generate(ports::reserve).limit(count).toList();
         List<Endpoint> endpoints = reservedPorts.stream()
                 .map(port -> new Endpoint(Ports.HOST, port.number()))
                 .toList();

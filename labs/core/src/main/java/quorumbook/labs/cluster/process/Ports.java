@@ -5,14 +5,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortTaken;
-import quorumbook.labs.cluster.StandardPort;
 import quorumbook.labs.text.Texts;
 
 /** Reserves loopback ports for servers. A {@link PortClaim} prevents other clusters from choosing the same port. */
@@ -57,11 +55,6 @@ final class Ports {
                 SharedClaims.release(port);
             }
         });
-    }
-
-    /** Claims the default port of ZooKeeper or Kafka. Empty if the port is in use. */
-    static Optional<ReservedPort> claim(StandardPort port) {
-        return port.claim().map(claim -> new ReservedPort(port.number(), claim::close));
     }
 
     /** Retries the claim, because a socket of this JVM's previous cluster may still hold the port; see {@link #SOCKET_RELEASE_DELAY}. */

@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 import quorumbook.labs.cluster.Availability;
 import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Capability;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
@@ -47,8 +46,7 @@ public final class ProcessBackend implements Backend {
             "All ZooKeeper lessons work here. For the Kafka lessons, start Docker Desktop before Quorumbook, or run Quorumbook in WSL 2 or in its dev container.";
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
-    private final Map<Path, ProcessEnvironment> environments;
-    private final ClientPorts clientPorts;
+    private final Map<Path, ProcessEnvironment> environments = new ConcurrentHashMap<>();
     private final String osName;
 
     public ProcessBackend() {
@@ -56,18 +54,7 @@ public final class ProcessBackend implements Backend {
     }
 
     ProcessBackend(String osName) {
-        this(new ConcurrentHashMap<>(), ClientPorts.RANDOM, osName);
-    }
-
-    private ProcessBackend(Map<Path, ProcessEnvironment> environments, ClientPorts clientPorts, String osName) {
-        this.environments = environments;
-        this.clientPorts = clientPorts;
         this.osName = osName;
-    }
-
-    @Override
-    public Backend onStandardPorts() {
-        return new ProcessBackend(environments, ClientPorts.STANDARD, osName);
     }
 
     @Override
@@ -109,7 +96,7 @@ public final class ProcessBackend implements Backend {
         }
         requireResources(spec);
         progress.phase(Texts.of("preparing {0}", spec.describe()));
-        ProcessResources resources = environment(run).prepare(spec, run, commands, clientPorts);
+        ProcessResources resources = environment(run).prepare(spec, run, commands);
         ProcessDriver driver = new ProcessDriver(resources, capabilities(spec));
         OpenClusters.add(driver);
         Cluster cluster = new DriverCluster(driver);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Folders;
@@ -61,15 +60,15 @@ final class ProcessEnvironment {
     }
 
     /** Creates the folder, ports and files of a new cluster. If the files cannot be written, everything is removed again. */
-    ProcessResources prepare(ClusterSpec spec, Run run, ServerCommands commands, ClientPorts clientPorts) {
+    ProcessResources prepare(ClusterSpec spec, Run run, ServerCommands commands) {
         try {
             Path folder = newFolder(run);
             KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formatsStorage()
                     ? KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")))
                     : KRaftIdentity.none();
             PidFiles pids = new PidFiles(folder, run.id());
-            ProcessResources resources = ProcessResources.prepare(
-                    spec, folder, new ConfigWriter(spec, identity), commands, pids, clientPorts);
+            ProcessResources resources =
+                    ProcessResources.prepare(spec, folder, new ConfigWriter(spec, identity), commands, pids);
             return withFilesWritten(resources);
         } catch (IOException e) {
             throw writeFailure(run.folder(), e);

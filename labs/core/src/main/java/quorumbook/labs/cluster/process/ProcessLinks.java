@@ -12,7 +12,7 @@ import quorumbook.labs.text.Texts;
 
 /** Injects link faults between ZooKeeper processes, which reach each other through a proxy that can hold or delay their bytes. */
 record ProcessLinks(ClusterSpec spec, Links links) implements LinkDriver {
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TRAFFIC_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
     public List<String> isolate(NodeId node) throws InterruptedException {

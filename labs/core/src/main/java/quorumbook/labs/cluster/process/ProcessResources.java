@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.Folders;
@@ -51,12 +50,7 @@ final class ProcessResources {
     }
 
     static ProcessResources prepare(
-            ClusterSpec spec,
-            Path folder,
-            ConfigWriter writer,
-            ServerCommands commands,
-            PidFiles pids,
-            ClientPorts clientPorts)
+            ClusterSpec spec, Path folder, ConfigWriter writer, ServerCommands commands, PidFiles pids)
             throws IOException {
         Ports ports = new Ports(new Random());
         List<ServerNode> nodes = new ArrayList<>();
@@ -68,7 +62,7 @@ final class ProcessResources {
                 nodes.add(new ServerNode(node, home, storage, NodePorts.claim(installed.doors(node.id())), pids));
                 continue;
             }
-            NodePorts nodePorts = NodePorts.reserve(node.software(), ports, clientPorts.preferredFor(node.id()));
+            NodePorts nodePorts = NodePorts.reserve(node.software(), ports);
             nodes.add(new ServerNode(node, home, new ServerStorage.Managed(home.resolve(DATA)), nodePorts, pids));
             if (node.id().kind() == NodeId.Kind.ZK && Links.arePossibleIn(spec)) {
                 ensemble.put(node.id(), nodePorts.addresses());

@@ -5,12 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.github.dockerjava.api.model.ContainerPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,31 +49,6 @@ class ContainerBackendIT {
             assertThatThrownBy(() -> mistaken.launch(Ensemble.standalone(), run, Progress.silent()))
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContaining("layout");
-        }
-    }
-
-    /** The standard port is the only one that is known before the cluster exists. */
-    @Test
-    void aClusterThatBeginsStoppedGetsAnotherPortIfTheEngineRefusesOne() throws IOException {
-        InetSocketAddress standard = new InetSocketAddress("127.0.0.1", 2181);
-        try (ServerSocket rival = new ServerSocket();
-                Run run = Run.begin(state)) {
-            Progress takingThePort = phase -> {
-                try {
-                    if (phase.equals("trying the ports") && !rival.isBound()) {
-                        rival.bind(standard);
-                    }
-                } catch (IOException e) {
-                    abort("Another program has port 2181.");
-                }
-            };
-            try (Cluster cluster =
-                    backend.onStandardPorts().launch(Ensemble.standalone().stopped(), run, takingThePort)) {
-                assertThat(rival.isBound()).isTrue();
-                assertThat(cluster.client(NodeId.zk(1)).port()).isNotEqualTo(standard.getPort());
-                cluster.start(NodeId.zk(1));
-                assertThat(cluster.condition(NodeId.zk(1))).isEqualTo(Condition.RUNNING);
-            }
         }
     }
 

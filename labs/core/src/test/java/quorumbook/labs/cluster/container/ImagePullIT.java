@@ -169,12 +169,11 @@ class ImagePullIT {
     void afterAFailedPullServersRunAsProcessesAndThatIsSaidOnce() {
         proxy.set(Fault.REFUSING);
         Backend backend = backend(RuntimeChoice.AUTO);
-        Backend playground = backend.onStandardPorts();
 
         backend.pull(Set.of(Software.ZOOKEEPER), Progress.silent());
 
         assertThat(runtimeOfACluster(backend, Progress.silent())).isEqualTo("processes");
-        assertThat(playground.name()).isEqualTo("processes");
+
         assertThat(notices).singleElement().asString().contains("now run as processes", "pull rate limit reached");
     }
 

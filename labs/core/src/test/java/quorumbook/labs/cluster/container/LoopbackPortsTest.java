@@ -14,7 +14,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import quorumbook.labs.cluster.ClientPorts;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.PortClaim;
 import quorumbook.labs.cluster.PortRange;
@@ -25,7 +24,7 @@ class LoopbackPortsTest {
     void noPortIsTakenThatALessonMayName() {
         NodeId node = NodeId.zk(1);
         for (int i = 0; i < 100; i++) {
-            try (LoopbackPorts ports = LoopbackPorts.choose(List.of(node), ClientPorts.RANDOM)) {
+            try (LoopbackPorts ports = LoopbackPorts.choose(List.of(node))) {
                 assertThat(ports.of(node)).isLessThan(PortRange.GIVEN.first());
             }
         }
@@ -45,8 +44,7 @@ class LoopbackPortsTest {
     @Test
     void underWslAChosenPortIsStillClaimed() {
         NodeId node = NodeId.zk(1);
-        try (LoopbackPorts ports =
-                LoopbackPorts.choose(List.of(node), ClientPorts.RANDOM, "6.6.87.2-microsoft-standard-WSL2")) {
+        try (LoopbackPorts ports = LoopbackPorts.choose(List.of(node), "6.6.87.2-microsoft-standard-WSL2")) {
             assertThat(PortClaim.on(ports.of(node))).isEmpty();
         }
     }

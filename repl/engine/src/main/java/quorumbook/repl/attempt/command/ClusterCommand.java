@@ -31,16 +31,18 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
         if (observation.isEmpty()) {
             return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
         }
+        session.recordInPlayground(
+                ("/cluster " + arguments.text().replace(WATCH, "").strip()).strip());
         Optional<String> topic = arguments.all().stream()
                 .filter(word -> !word.equals(WATCH))
                 .findFirst()
                 .filter(word -> word.matches("[\\w.$].*"));
         if (topic.isPresent() && arguments.all().contains(WATCH)) {
-            session.screen().follow(() -> ReplicasPage.read(session, topic.get()));
+            session.screen().follow(() -> replicas(session, topic.get()));
             return Reply.done(Page.empty());
         }
         if (topic.isPresent()) {
-            return Reply.done(ReplicasPage.read(session, topic.get()));
+            return Reply.done(replicas(session, topic.get()));
         }
         if (arguments.first().equals(WATCH)) {
             session.screen().follow(() -> page(attempt, session.observation().orElse(observation.get())));
@@ -54,9 +56,18 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
                 .then(Page.builder().gap().line(clusterDescription).build()));
     }
 
+    private static Page replicas(AttemptSession session, String topic) throws Exception {
+        return ReplicasPage.read(session, topic)
+                .then(session.observation()
+                        .map(seen -> ClusterPage.lostMajority(session.lab().cluster(), seen))
+                        .orElse(Page.empty()));
+    }
+
     private static Page page(Attempt attempt, Observation observation) throws InterruptedException {
         ClusterOverview overview = ClusterOverview.of(attempt, observation);
-        Page page = ClusterPage.of(overview).then(SystemCommand.workerTable(attempt.bench()));
+        Page page = ClusterPage.of(overview)
+                .then(ClusterPage.lostMajority(attempt.cluster().spec(), observation))
+                .then(SystemCommand.workerTable(attempt.bench()));
         // Skip the consumer groups if there are no partitions: either there is nothing to consume, or no broker
         // answers.
         return overview.partitions().isEmpty()

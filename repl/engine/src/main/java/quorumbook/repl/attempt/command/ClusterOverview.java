@@ -30,6 +30,7 @@ import quorumbook.labs.observe.ServerSight;
 import quorumbook.labs.observe.SessionSight;
 import quorumbook.labs.observe.Watches;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.attempt.AttemptConnections;
 
 /**
  * The data that {@code /cluster} shows, read at one moment.
@@ -76,7 +77,7 @@ record ClusterOverview(
         TopicsOrError topics = topics(attempt, observation, addresses, nodes);
         return new ClusterOverview(
                 observation,
-                addresses,
+                AttemptConnections.printed(attempt),
                 epochs,
                 SessionSight.all(servers, watchers, ZOOKEEPER_TIMEOUT),
                 Watches.onChildren(servers, watchers, ZOOKEEPER_TIMEOUT),

@@ -3,7 +3,11 @@ package quorumbook.repl.attempt.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.observe.ControllerQuorum;
+import quorumbook.labs.observe.Observation;
 import quorumbook.labs.observe.PartitionSight;
 import quorumbook.labs.observe.ReplicaSight;
 import quorumbook.labs.observe.ServerSight;
@@ -26,6 +30,19 @@ final class ClusterPage {
 
     static Page of(ClusterOverview overview) {
         return new ClusterPage(overview).page();
+    }
+
+    /** A warning if Kafka's controllers have no majority. */
+    static Page lostMajority(ClusterSpec cluster, Observation observation) {
+        ControllerQuorum quorum = ControllerQuorum.of(cluster, observation);
+        boolean anyBrokerRuns = observation.servers().stream()
+                .anyMatch(
+                        server -> server.node().kind() == NodeId.Kind.KAFKA && server.condition() == Condition.RUNNING);
+        return quorum.lacksMajority() && anyBrokerRuns
+                ? Page.of(Span.warning(Texts.of(
+                        "The controllers have no majority: {0} of {1} run and are connected. So no leader or ISR can change, and a dead broker may still be listed as in sync.",
+                        quorum.running(), quorum.voters())))
+                : Page.empty();
     }
 
     private Page page() {

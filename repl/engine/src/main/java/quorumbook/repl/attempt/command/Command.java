@@ -37,12 +37,13 @@ public enum Command {
             Scope.PROMPT),
     QUIZ("/quiz [LESSON]", "answer a few questions on a solved lesson", Group.AFTER_A_PASS, Scope.PROMPT),
     REVIEW("/review", "answer the questions that are due again", Group.AFTER_A_PASS, Scope.PROMPT),
-    PLAY("/play [zookeeper|kafka|both]", "open a cluster without an exercise", Group.SERVERS, Scope.PROMPT),
+    PLAY("/play [zookeeper|kafka|FILE]", "open the playground, or run an experiment", Group.SERVERS, Scope.PROMPT),
     CLUSTER(
             "/cluster [TOPIC] [--watch]",
             "show roles, sessions, watches and replicas",
             Group.SERVERS,
             Scope.EVERYWHERE),
+    AUDIT("/audit TOPIC", "compare what was sent with what the topic has", Group.SERVERS, Scope.PROMPT),
     TIMELINE(
             "/timeline [MOMENT | --all | --html FILE]",
             "show what happened in this attempt",
@@ -86,7 +87,7 @@ public enum Command {
     EDIT("/edit [FILE|--starter]", "write your program in an editor", Group.CODE, Scope.PROMPT),
     OPEN("/open FILE [ARGS] [&]", "run a file as if you typed it", Group.CODE, Scope.PROMPT),
     WATCH("/watch [extended] [FILE]", "check your program each time you save it", Group.CODE, Scope.LESSON),
-    SAVE("/save FILE", "save this attempt as a file to hand in", Group.HANDING_IN, Scope.LESSON),
+    SAVE("/save FILE", "save this attempt or experiment as a file", Group.HANDING_IN, Scope.PROMPT),
     SUBMIT(
             "/submit [FOLDER|--class]",
             "hand in your solutions, by folder or to the class",
@@ -203,7 +204,7 @@ public enum Command {
             case CORE, TASK, SEARCH, RESTORE -> 2;
             case CONFIG, DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
             case COMPARE, QUIZ, REVIEW, SYSTEM -> 4;
-            case TRY -> 5;
+            case AUDIT, TRY -> 5;
             case ASK, JOIN, LEAVE, WEB -> 1;
             default -> 0;
         };

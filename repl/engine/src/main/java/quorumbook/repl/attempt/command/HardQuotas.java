@@ -3,16 +3,14 @@ package quorumbook.repl.attempt.command;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.labs.cluster.ServerSettings;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.cluster.config.UsualSettings;
 
 /**
- * Enables hard quotas, or warns that they are ignored. ZooKeeper enforces them only if a system property is set. Exercises do not set it,
+ * Warns that hard quotas are ignored. ZooKeeper enforces them only if a system property is set. Exercises do not set it,
  * since a quota could refuse a check's writes.
  */
-public final class HardQuotas {
-    private static final String PROPERTY = "zookeeper.enforceQuota";
-    public static final ServerSettings ENFORCED = ServerSettings.DEFAULT.withSystemProperty(PROPERTY, true);
+final class HardQuotas {
 
     private HardQuotas() {}
 
@@ -21,7 +19,7 @@ public final class HardQuotas {
         List<String> words = new CommandArguments(command).all();
         boolean isIgnored = words.contains("setquota")
                 && (words.contains("-N") || words.contains("-B"))
-                && !cluster.settings(Software.ZOOKEEPER).systemProperties().containsKey(PROPERTY);
+                && !cluster.settings(Software.ZOOKEEPER).systemProperties().containsKey(UsualSettings.ENFORCE_QUOTA);
         return isIgnored
                 ? Optional.of("These servers do not enforce hard quotas. Those of /play do.")
                 : Optional.empty();

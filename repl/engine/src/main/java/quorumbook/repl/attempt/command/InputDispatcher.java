@@ -38,6 +38,7 @@ public final class InputDispatcher implements InputRunner {
     private final InputReader reader;
     private final PredictionGuard predictions = new PredictionGuard();
     private int runningScripts;
+    private boolean scriptStartsJobs;
     private volatile Optional<Thread> busyThread = Optional.empty();
 
     /** Counts interrupts. An input, and each enclosing script, was interrupted if the count has changed since it began. */
@@ -56,7 +57,9 @@ public final class InputDispatcher implements InputRunner {
 
     private boolean isTypedAtPrompt() {
         return !commands.isSubmission()
-                && (runningScripts == 0 || commands.session().isRunningTryCommand());
+                && (runningScripts == 0
+                        || scriptStartsJobs
+                        || commands.session().isRunningTryCommand());
     }
 
     private boolean isTypedInProgrammingExercise() {
@@ -297,6 +300,8 @@ public final class InputDispatcher implements InputRunner {
             AttemptSession session = commands.session();
             boolean wasTrying = session.isRunningTryCommand();
             session.setRunningTryCommand(wasTrying || scripts.triesProgram());
+            boolean outerStartsJobs = scriptStartsJobs;
+            scriptStartsJobs = scripts.startsJobs();
             runningScripts++;
             try {
                 turn = submitEach(next.get(), input -> {
@@ -307,6 +312,7 @@ public final class InputDispatcher implements InputRunner {
                 });
             } finally {
                 runningScripts--;
+                scriptStartsJobs = outerStartsJobs;
                 session.setRunningTryCommand(wasTrying);
                 stop.ifPresent(timer -> timer.cancel(false));
             }
@@ -347,7 +353,7 @@ public final class InputDispatcher implements InputRunner {
 
     /** Starts the Java as a job. If that is not possible, the Java is not run in the foreground, because it might never end. */
     private InputResult startJob(AttemptSession session, String java) throws InterruptedException {
-        if (!isTypedInProgrammingExercise()) {
+        if (!isTypedInProgrammingExercise() && !session.isPlayground()) {
             return showFailure(Span.bad("To run Java in the background here, put it in a file and type /open FILE &"));
         }
         // Malformed Java is passed on, so that the compiler explains the syntax error.

@@ -1,9 +1,9 @@
 package quorumbook.repl.attempt.command;
 
 import java.util.List;
-import quorumbook.labs.Attempt;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.kit.Message;
@@ -15,20 +15,23 @@ public final class Nodes {
 
     /** The node with that name. Throws a {@link ClusterException} that lists the valid names if there is none. */
     static NodeId named(Cluster cluster, String word) {
+        return named(cluster.spec(), word);
+    }
+
+    public static NodeId named(ClusterSpec cluster, String word) {
         NodeId node = NodeId.parse(word)
                 .orElseThrow(() -> new ClusterException(Message.of(
                         "There is no server '{0}'; there are {1}.", word, String.join(", ", names(cluster)))));
-        return cluster.spec().node(node).id();
+        return cluster.node(node).id();
     }
 
     public static List<String> names(AttemptSession session) {
-        return session.attemptIfReady().map(Attempt::cluster).map(Nodes::names).orElse(List.of());
+        return session.attemptIfReady()
+                .map(attempt -> names(attempt.cluster().spec()))
+                .orElse(List.of());
     }
 
-    private static List<String> names(Cluster cluster) {
-        return cluster.spec().nodes().stream()
-                .map(NodeSpec::id)
-                .map(NodeId::toString)
-                .toList();
+    private static List<String> names(ClusterSpec cluster) {
+        return cluster.nodes().stream().map(NodeSpec::id).map(NodeId::toString).toList();
     }
 }

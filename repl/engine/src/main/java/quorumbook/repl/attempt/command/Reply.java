@@ -29,6 +29,11 @@ public record Reply(Page page, InputResult turn, Optional<Scripts> scripts) {
             return false;
         }
 
+        /** Whether a final {@code &} in these scripts starts a job, as it does when it is typed. */
+        default boolean startsJobs() {
+            return false;
+        }
+
         /** Called before {@link #ended} if the current script was stopped. Its last input may still have succeeded. */
         default void interrupted() {}
 

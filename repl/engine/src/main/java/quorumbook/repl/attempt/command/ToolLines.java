@@ -77,6 +77,7 @@ record ToolLines(AttemptSession session, boolean isSubmission) {
         session.attempt();
         Optional<String> job = Pipeline.withoutAmpersand(input);
         if (job.isPresent()) {
+            session.recordInPlayground(input);
             startJob(job.get());
             return true;
         }

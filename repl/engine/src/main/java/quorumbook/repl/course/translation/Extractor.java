@@ -27,6 +27,7 @@ import quorumbook.lessons.Syllabus;
 import quorumbook.repl.course.CommonQuestions;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
+import quorumbook.repl.course.Experiments;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.file.AnswerComment;
 import quorumbook.repl.file.SavedText;
@@ -216,6 +217,9 @@ public final class Extractor {
                 CommonQuestions.in(home).stream()
                         .map(question -> new SourceText(question.english(), false, "a common question"))
                         .toList());
+        Experiments.in(home)
+                .forEach(experiment -> Paragraphs.ofComments(
+                        experiment.comments(), collector("messages/experiments", experiment.name())));
         add(
                 "messages/glossary",
                 Glossary.entries().stream()

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.agent.jvm.Agent;
 import quorumbook.labs.machine.FixedLocale;
 import quorumbook.labs.machine.NativeCodecs;
@@ -74,6 +75,16 @@ public record JvmSpec(
 
     public JvmSpec withLauncher(JvmLauncher other) {
         return new JvmSpec(javaHome, classPath, heapMegabytes, archive, options, other);
+    }
+
+    public JvmSpec withOptions(List<String> more) {
+        return new JvmSpec(
+                javaHome,
+                classPath,
+                heapMegabytes,
+                archive,
+                Stream.concat(options.stream(), more.stream()).toList(),
+                launcher);
     }
 
     /** The home folder of the JVM that runs this code. */

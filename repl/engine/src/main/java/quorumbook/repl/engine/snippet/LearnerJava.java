@@ -24,6 +24,7 @@ import quorumbook.repl.engine.Predefined;
 import quorumbook.repl.engine.Predefined.PredefinedVariable;
 import quorumbook.repl.engine.compiler.CompilerPool;
 import quorumbook.repl.engine.javadoc.JavadocEntry;
+import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.jvm.JvmExitedException;
 import quorumbook.repl.engine.launch.KillReason;
 import quorumbook.repl.engine.program.DeclaredProgram;
@@ -298,6 +299,11 @@ public final class LearnerJava implements AutoCloseable {
                 return OptionalLong.empty();
             }
         });
+    }
+
+    /** The JVM that runs the snippets now. Never blocks. */
+    public Optional<ChildJvm> jvm() {
+        return jvm.current();
     }
 
     /** The total time spent waiting for JVMs to start. */

@@ -2,7 +2,6 @@ package quorumbook.repl.engine.snippet;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,9 +33,11 @@ public record LearnerSettings(JvmSpec spec, Optional<Duration> snippetLimit, Opt
 
     /** Settings for a class path with the user's own libraries from {@code --class-path}, which may include a logging backend. */
     public LearnerSettings withOwnLibraries() {
-        List<String> options = new ArrayList<>(spec.options());
-        options.add("-D" + Slf4jProvider.OWN_LIBRARIES + "=true");
-        return with(spec.heapMegabytes(), spec.archive(), options);
+        return withOptions(List.of("-D" + Slf4jProvider.OWN_LIBRARIES + "=true"));
+    }
+
+    public LearnerSettings withOptions(List<String> jvmOptions) {
+        return new LearnerSettings(spec.withOptions(jvmOptions), snippetLimit, release);
     }
 
     public LearnerSettings withArchive(Path path) {

@@ -62,6 +62,10 @@ final class SnippetJvm implements AutoCloseable {
         this.output = output;
     }
 
+    Optional<ChildJvm> current() {
+        return jvm;
+    }
+
     Output output() {
         return output;
     }

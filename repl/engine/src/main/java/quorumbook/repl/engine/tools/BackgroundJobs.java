@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.kit.Message;
 import quorumbook.repl.engine.Output;
 
@@ -19,10 +20,11 @@ public final class BackgroundJobs implements AutoCloseable {
 
     private final Output screen;
 
-    /** Changed under this object's lock, and read without it. An ended job stays here while it has output that was not shown. */
+    /** Changed under this object's lock, and read without it. An ended job stays if it was killed, or has output that was not shown. */
     private final Map<Integer, BackgroundJob> jobs = new ConcurrentSkipListMap<>();
 
     private int lastNumber;
+    private volatile JobListener listener = JobListener.NONE;
 
     public BackgroundJobs(Output screen) {
         this.screen = screen;
@@ -34,15 +36,55 @@ public final class BackgroundJobs implements AutoCloseable {
      * @throws IllegalArgumentException if it cannot be started; the message is for the learner
      */
     public synchronized int start(String command, Function<Output, JobProcess> processFactory) {
+        requireRoom();
+        jobs.values()
+                .removeIf(job ->
+                        !job.isRunning() && !job.wasKilled() && !job.output().hasHiddenLines());
+        BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, listener, processFactory);
+        jobs.put(++lastNumber, job);
+        job.start();
+        return lastNumber;
+    }
+
+    private void requireRoom() {
         if (runningCommands().size() == MAX_JOBS) {
             throw new IllegalArgumentException(Message.of(
                     "At most {0} jobs can run at once. /jobs lists them, and /jobs stop ends them.", MAX_JOBS));
         }
-        jobs.values().removeIf(job -> !job.isRunning() && !job.output().hasHiddenLines());
-        BackgroundJob job = new BackgroundJob(lastNumber + 1, command, screen, processFactory);
-        jobs.put(++lastNumber, job);
+    }
+
+    /** Runs the code of a job that has ended again, with the same number. */
+    public synchronized void startAgain(int number) {
+        BackgroundJob ended = Optional.ofNullable(jobs.get(number))
+                .filter(job -> !job.isRunning())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Message.of("There is no job {0} to start again. /jobs lists those that run.", number)));
+        requireRoom();
+        BackgroundJob job = ended.again(listener);
+        jobs.put(number, job);
         job.start();
-        return lastNumber;
+    }
+
+    /** @throws IllegalArgumentException if that job is not running; the message is for the learner */
+    public BackgroundJob running(int number) {
+        return Optional.ofNullable(jobs.get(number))
+                .filter(BackgroundJob::isRunning)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Message.of("Job {0} is not running. /jobs lists those that are.", number)));
+    }
+
+    /** Whether a job is paused, isolated, or killed and not started again. Never blocks. */
+    public boolean hasFault() {
+        return jobs.keySet().stream().anyMatch(number -> faultOf(number).isPresent());
+    }
+
+    public Optional<Condition> faultOf(int number) {
+        return Optional.ofNullable(jobs.get(number)).flatMap(BackgroundJob::fault);
+    }
+
+    /** Sets the listener of later jobs. */
+    public void reportTo(JobListener newListener) {
+        listener = newListener;
     }
 
     /** If no job runs, gives the next job the number 1, so that a lesson's {@code kill %1} works each time. */

@@ -16,8 +16,8 @@ import quorumbook.repl.engine.Output;
 
 /**
  * Shows a background job's output in whole lines, each prefixed with the job's number. Repeated lines are suppressed, and the job may print
- * only a few screen rows after each input, so that the input's result stays visible. If a script supplies the input, every printed line is
- * shown.
+ * only a few screen rows after each input, so that the input's result stays visible. If a script supplies the input, or during a fault in
+ * the playground, every printed line is shown.
  */
 final class JobOutput implements Output {
     private static final int MAX_LINE_LENGTH = 1 << 16;
@@ -38,6 +38,8 @@ final class JobOutput implements Output {
     private final int number;
     private final Output screen;
     private final LongSupplier nanoTime;
+    private final JobListener listener;
+    private volatile boolean isMuted;
 
     // All guarded by this.
     private final StringBuilder partialOut = new StringBuilder();
@@ -53,10 +55,16 @@ final class JobOutput implements Output {
     /** @param times how often this line has appeared since the job last printed a line that was not a repeat */
     private record RecentLine(long times, long nanos) {}
 
-    JobOutput(int number, Output screen, LongSupplier nanoTime) {
+    JobOutput(int number, Output screen, JobListener listener, LongSupplier nanoTime) {
+        this.listener = listener;
         this.number = number;
         this.screen = screen;
         this.nanoTime = nanoTime;
+    }
+
+    /** Drops the later failures and events. After a kill, they describe only how the job's JVM is cleaned up. */
+    void mute() {
+        isMuted = true;
     }
 
     @Override
@@ -67,7 +75,7 @@ final class JobOutput implements Output {
     @Override
     public synchronized void err(String text) {
         if (text.matches(".*\n") && partialErr.isEmpty()) {
-            print(text.substring(0, text.length() - 1), any -> failure(text));
+            print(text.substring(0, text.length() - 1), any -> showFailure(text));
         } else {
             printWholeLines(partialErr.append(text), screen::err);
         }
@@ -76,6 +84,14 @@ final class JobOutput implements Output {
     /** A failure is shown even if the job has used up its rows. */
     @Override
     public void failure(String text) {
+        text.lines().filter(any -> !isMuted).forEach(line -> listener.printed(number, line));
+        showFailure(text);
+    }
+
+    private void showFailure(String text) {
+        if (isMuted) {
+            return;
+        }
         if (text.matches(".*\n")) {
             // Quorumbook's own messages can be translated only as the same String object, so a single line is not
             // split.
@@ -92,7 +108,11 @@ final class JobOutput implements Output {
     @Override
     public synchronized void event(String sentence) {
         resetAfterNewInput();
-        if (!OMITTED_NOTICES.contains(sentence) && !suppressesAsRepeat(sentence)) {
+        if (isMuted || OMITTED_NOTICES.contains(sentence)) {
+            return;
+        }
+        listener.printed(number, sentence);
+        if (listener.needsAllOutput() || !suppressesAsRepeat(sentence)) {
             screen.event(Texts.of("[{0}] {1}", number, sentence));
         }
     }
@@ -124,7 +144,8 @@ final class JobOutput implements Output {
 
     private void print(String line, Consumer<String> stream) {
         String numbered = numbered(line);
-        if (!screen.isAttended()) {
+        listener.printed(number, line);
+        if (!screen.isAttended() || listener.needsAllOutput()) {
             stream.accept(numbered);
             return;
         }

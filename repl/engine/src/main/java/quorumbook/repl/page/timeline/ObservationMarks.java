@@ -2,6 +2,7 @@ package quorumbook.repl.page.timeline;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import quorumbook.labs.ScoringRun;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
+import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.search.ConflictingCalls;
@@ -17,6 +19,12 @@ import quorumbook.labs.text.Texts;
 
 /** Converts the trial's observations and notes (named values in the history) to the marks that a timeline shows. */
 final class ObservationMarks {
+    private static final Map<Note<String>, Sign> CLIENT_NOTES = Map.of(
+            Timeline.CLIENT_PRINTED, Sign.USED,
+            Timeline.CLIENT_FAULT, Sign.FAULT,
+            Timeline.CLIENT_HEALED, Sign.HEALED,
+            Timeline.CLIENT_EXPIRED, Sign.GONE);
+
     private ObservationMarks() {}
 
     static Mark mark(Event event, Given given) {
@@ -59,6 +67,12 @@ final class ObservationMarks {
                     Lane.LEARNER,
                     Sign.TYPED,
                     Texts.of("you typed {0}", noted.value().replace('\n', ' ')));
+        }
+        for (Map.Entry<Note<String>, Sign> kind : CLIENT_NOTES.entrySet()) {
+            Optional<String> client = kind.getKey().subjectOf(noted);
+            if (client.isPresent()) {
+                return Mark.of(Lane.client(client.get()), kind.getValue(), noted.value());
+            }
         }
         Optional<NodeId> truncated = Timeline.LOG_TRUNCATION.subjectOf(noted).flatMap(NodeId::parse);
         if (truncated.isPresent()) {

@@ -23,6 +23,13 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
     /** The history entry that describes a Kafka log truncation in a sentence. Its subject is the broker that truncated its log. */
     public static final Note<String> LOG_TRUNCATION = Note.text("discarded:");
 
+    /** What happened to a client of the playground, as a sentence. The subject of each of these is a job, or the outside programs. */
+    public static final Note<String> CLIENT_PRINTED = Note.text("client printed:");
+
+    public static final Note<String> CLIENT_FAULT = Note.text("client fault:");
+    public static final Note<String> CLIENT_HEALED = Note.text("client healed:");
+    public static final Note<String> CLIENT_EXPIRED = Note.text("client expired:");
+
     /** The number of the workers' output entries that are shown. More would hide the other events, and the workers' logs have the rest. */
     private static final int MAX_OUTPUT = 100;
 

@@ -19,7 +19,7 @@ class JobOutputTest {
     private boolean isAttended = true;
     private int inputs;
     private long nanos;
-    private final JobOutput job = new JobOutput(1, new Terminal(), () -> nanos);
+    private final JobOutput job = new JobOutput(1, new Terminal(), JobListener.NONE, () -> nanos);
 
     private final class Terminal implements Output {
         @Override

@@ -24,13 +24,12 @@ final class CommandArgumentValidator {
     private CommandArgumentValidator() {}
 
     /** A regular expression for the arguments, joined by single spaces. Every command may also be typed without arguments. */
-    private static String acceptedPattern(Command command, Workbook workbook) {
+    private static String acceptedPattern(Command command, boolean hasEarlierStage, boolean isInPlayground) {
         return switch (command) {
             case NEXT, BACK, SKIP, HINT, RESET, RETRY, REVIEW, PROGRESS, VARS, LIST, FEEDBACK, LEAVE, EXIT -> "";
-            case LESSONS, QUIZ, HISTORY, TRY -> "\\S+";
-            case ANSWER ->
-                workbook.content().stageBefore(workbook.lesson().id()).isPresent() ? "previous|mine" : "";
-            case AWAIT -> "deleted( .+)?";
+            case AUDIT, LESSONS, QUIZ, HISTORY, TRY -> "\\S+";
+            case ANSWER -> hasEarlierStage ? "previous|mine" : "";
+            case AWAIT -> isInPlayground ? ".*" : "deleted( .+)?";
             case CHECK -> "details|(--)?extended";
             case CLUSTER -> "--watch( [^-]\\S*)?|[^-]\\S*( --watch)?";
             case COMPARE -> "\\S+|--all \\S+|\\S+ --all";
@@ -52,6 +51,10 @@ final class CommandArgumentValidator {
         };
     }
 
+    static boolean acceptsInPlayground(Command command, CommandArguments arguments) {
+        return arguments.isEmpty() || String.join(" ", arguments.all()).matches(acceptedPattern(command, false, true));
+    }
+
     static boolean asksForHelp(Command command, CommandArguments arguments) {
         return FORWARDING_ARGUMENTS.contains(command)
                 ? HELP.contains(arguments.text())
@@ -61,7 +64,11 @@ final class CommandArgumentValidator {
     /** The error message for invalid arguments; empty if the command accepts them. */
     static Optional<String> refusal(Command command, CommandArguments arguments, Workbook workbook) {
         String text = String.join(" ", arguments.all()).replaceFirst("(^| )(//|# ).*", "");
-        if (text.isEmpty() || text.matches(acceptedPattern(command, workbook))) {
+        boolean hasEarlierStage =
+                workbook.content().stageBefore(workbook.lesson().id()).isPresent();
+        if (text.isEmpty()
+                || text.matches(acceptedPattern(
+                        command, hasEarlierStage, workbook.playground().isPresent()))) {
             return Optional.empty();
         }
         Optional<LessonId> lesson = workbook.content()

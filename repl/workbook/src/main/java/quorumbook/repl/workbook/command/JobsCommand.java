@@ -8,6 +8,7 @@ import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
+import quorumbook.repl.attempt.command.ServerStateText;
 import quorumbook.repl.engine.snippet.LearnerJava;
 import quorumbook.repl.engine.tools.BackgroundJobs;
 import quorumbook.repl.page.Page;
@@ -25,6 +26,9 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
         BackgroundJobs jobs = session.interpreters().tools().jobs();
         if (!arguments.text().matches("(?:stop(?:\\s+\\d{1,9})?)?")) {
             return Reply.refused("Type /jobs to list the jobs, /jobs stop 1 to end one, or /jobs stop to end all.");
+        }
+        if (!arguments.isEmpty()) {
+            session.recordInPlayground("/jobs " + arguments.text());
         }
         if (!arguments.rest().isEmpty()) {
             return jobs.stop(Integer.parseInt(arguments.rest()))
@@ -47,7 +51,8 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
             jobs.runningCommands()
                     .forEach((number, command) -> page.line(
                             Span.code("[" + number + "] " + command),
-                            Span.faint(jobs.hasReturned(number) ? Message.of("  {0}", Texts.of("has returned")) : "")));
+                            Span.faint(jobs.hasReturned(number) ? Message.of("  {0}", Texts.of("has returned")) : ""),
+Span.warning(faultOf(jobs, number))));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {
             jobs.stopAll();
@@ -59,5 +64,11 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
             });
         }
         return Reply.done(page.build());
+    }
+
+    private static String faultOf(BackgroundJobs jobs, int number) {
+        return jobs.faultOf(number)
+                .map(fault -> Message.of("  {0}", ServerStateText.word(fault)))
+                .orElse("");
     }
 }

@@ -52,8 +52,8 @@ final class NavigationCommands {
             Optional<Cluster> before = workbook.session().attemptIfReady().map(Attempt::cluster);
             workbook.playground().orElseThrow().reset();
             Cluster cluster = workbook.session().attempt().cluster();
-            // Show the addresses again, because new servers have new ports.
-            Page addresses = PlayCommand.addresses(cluster);
+            // Show the addresses again, because all but the standard ports are new.
+            Page addresses = PlayCommand.addresses(workbook.session().attempt());
             if (before.isPresent() && !before.get().equals(cluster)) {
                 addresses = addresses.then(Page.of(Span.warning(
                         "These are new servers. Restart any program that was connected to the old ones.")));

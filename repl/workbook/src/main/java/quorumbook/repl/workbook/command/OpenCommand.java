@@ -13,7 +13,6 @@ import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
-import quorumbook.repl.attempt.command.JobStarted;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.engine.result.CompileProblem;
 import quorumbook.repl.file.SavedText;
@@ -87,13 +86,8 @@ final class OpenCommand implements CommandHandler<Workbook> {
             return Reply.refused(Message.of(
                     "{0} has commands, and a job can run only Java. Open it without the &.", file.getFileName()));
         }
-        session.awaitReady();
-        return Reply.done(JobStarted.page(
-                session,
-                session.interpreters()
-                        .tools()
-                        .startJob(
-                                command, MainMethod.withCall(inputs, arguments).orElse(inputs))));
+        return PlaygroundJobs.startInputs(
+                session, command, MainMethod.withCall(inputs, arguments).orElse(inputs));
     }
 
     /** Resolves the file that the arguments name. The program's file and its backup copies can be named without their folder. */

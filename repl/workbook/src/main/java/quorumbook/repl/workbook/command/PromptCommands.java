@@ -16,7 +16,6 @@ import quorumbook.repl.attempt.command.SystemCommand;
 import quorumbook.repl.page.Conversation;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.RemoteCommands;
-import quorumbook.repl.workbook.Playground;
 import quorumbook.repl.workbook.Workbook;
 
 /** Dispatches the commands at the prompt: the commands that a submission may also use, and the commands that need the workbook. */
@@ -25,6 +24,7 @@ final class PromptCommands implements CommandSet, AutoCloseable {
     private final Map<Command, CommandHandler<Workbook>> handlers = new EnumMap<>(Command.class);
     private final RemoteCommands pageCommands = new RemoteCommands();
     private final WebCommand web;
+    private final PlayCommand play = new PlayCommand();
     private final ResetAdvice advice = new ResetAdvice();
 
     PromptCommands(Workbook workbook, Conversation conversation) {
@@ -52,7 +52,8 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         handlers.put(Command.QUIZ, new QuizCommand());
         handlers.put(Command.REVIEW, new ReviewCommand());
         handlers.put(Command.RESTORE, new RestoreCommand());
-        handlers.put(Command.PLAY, new PlayCommand());
+        handlers.put(Command.PLAY, play);
+        handlers.put(Command.AUDIT, new AuditCommand());
         handlers.put(Command.TIMELINE, new TimelineCommand());
         handlers.put(Command.PROGRESS, new ProgressCommand());
         handlers.put(Command.SAVE, new SaveCommand());
@@ -118,18 +119,20 @@ final class PromptCommands implements CommandSet, AutoCloseable {
         if (!command.controlsServers()) {
             return handler(command).run(workbook, arguments);
         }
-        workbook.playground().ifPresent(Playground::freePorts);
+
         try {
             return handler(command).run(workbook, arguments);
         } finally {
-            workbook.playground().ifPresent(Playground::occupyPorts);
+
             advice.serversChanged();
         }
     }
 
     @Override
     public Reply startJob(String call) throws InterruptedException {
-        return new SavedProgram(workbook).startJob(call);
+        return workbook.playground().isPresent()
+                ? PlaygroundJobs.startCall(workbook.session(), call)
+                : new SavedProgram(workbook).startJob(call);
     }
 
     List<String> choices(Command command, CommandArguments before) {
@@ -142,6 +145,10 @@ final class PromptCommands implements CommandSet, AutoCloseable {
             registerHandlers();
         }
         return Objects.requireNonNull(handlers.get(command));
+    }
+
+    PlayCommand play() {
+        return play;
     }
 
     WebCommand web() {

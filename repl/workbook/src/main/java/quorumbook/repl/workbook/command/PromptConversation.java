@@ -22,6 +22,7 @@ import quorumbook.repl.page.Status;
 import quorumbook.repl.page.Suggestion;
 import quorumbook.repl.workbook.OpenLesson;
 import quorumbook.repl.workbook.Workbook;
+import quorumbook.repl.workbook.handin.HandInLines;
 import quorumbook.repl.workbook.program.ProgramEdits;
 
 /** Connects a terminal or a piped script to the workbook. Closing it stops the live page. */
@@ -46,6 +47,11 @@ public final class PromptConversation implements Conversation, AutoCloseable {
         PromptConversation conversation = new PromptConversation(workbook);
         conversation.commands.web().noteNoTerminal();
         return conversation;
+    }
+
+    /** Makes the next {@code /play} run this experiment, in the playground that has been started for it. */
+    public void playNext(ExperimentFile experiment) {
+        commands.play().runNext(experiment);
     }
 
     @Override
@@ -154,7 +160,13 @@ public final class PromptConversation implements Conversation, AutoCloseable {
     private InputResult runInput(String input) {
         Optional<Command> named = Command.ofInput(input);
         if (named.isEmpty()) {
-            return dispatcher.submit(input);
+            // The addresses that the playground prints are proxies, which ZooKeeper's shell does not know.
+            boolean mayHaveProxies = workbook.playground().isPresent() && Language.of(input) == Language.ZK;
+            return dispatcher.submit(
+                    mayHaveProxies
+                            ? HandInLines.withServerNames(
+                                    input, workbook.session().typedLines())
+                            : input);
         }
         Command command = named.get();
         CommandArguments line = new CommandArguments(input.replaceFirst("/\\s*", "/"));

@@ -12,7 +12,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Workbook;
 
-/** Handles {@code /save}: writes the current attempt to a file that can be handed in. */
+/** Handles {@code /save}: writes the current attempt to a file that can be handed in, or what was done in the playground to one that can be played. */
 final class SaveCommand implements CommandHandler<Workbook> {
 
     @Override
@@ -22,10 +22,18 @@ final class SaveCommand implements CommandHandler<Workbook> {
         }
         Path file = arguments.path();
         try {
-            LearnerFiles.write(file, workbook.lesson().submission());
+            LearnerFiles.write(
+                    file,
+                    workbook.playground().isPresent()
+                            ? ExperimentFile.write(workbook.session())
+                            : workbook.lesson().submission());
         } catch (IOException e) {
             return Reply.refused(
                     Message.of("Cannot write {0} ({1}). Name another file.", file, LearnerFiles.describeFailure(e)));
+        }
+        if (workbook.playground().isPresent()) {
+            return Reply.done(
+                    Page.of(Span.good(Message.of("Saved {0}. quorumbook play {0} repeats it on new servers.", file))));
         }
         return Reply.done(Page.of(
                 Span.good("Saved "),

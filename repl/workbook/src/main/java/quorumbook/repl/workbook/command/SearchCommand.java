@@ -8,6 +8,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.course.CourseContent;
+import quorumbook.repl.course.Experiments;
 import quorumbook.repl.course.Glossary;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Page;
@@ -31,11 +32,13 @@ final class SearchCommand implements CommandHandler<Workbook> {
         if (arguments.isEmpty()) {
             return Reply.refused("Name what to look for, as in /search session timeout");
         }
-        LessonSearch.Results results =
-                new LessonSearch(SearchIndex.of(workbook.content(), Translator.current())).find(arguments.text());
+        LessonSearch search = new LessonSearch(SearchIndex.of(workbook.content(), Translator.current()));
+        LessonSearch.Results results = search.find(arguments.text());
+        List<Experiments.Entry> experiments =
+                search.experiments(arguments.text(), workbook.experiments(), Translator.current());
         List<LessonSearch.Hit> hits = results.hits();
         List<Glossary.Entry> entries = results.entries();
-        if (hits.isEmpty() && entries.isEmpty() && !results.isUnknownError()) {
+        if (hits.isEmpty() && entries.isEmpty() && experiments.isEmpty() && !results.isUnknownError()) {
             return Reply.done(Page.of(
                     Span.plain(Message.of("No lesson contains '{0}'. Try fewer or shorter words.", arguments.text()))));
         }
@@ -48,12 +51,18 @@ final class SearchCommand implements CommandHandler<Workbook> {
                                     "This error is not in the glossary. Try its last 'Caused by' line, if it has one, or a few words about the subject.")));
         }
         entries.forEach(entry -> explain(entry, workbook.content(), page));
-        int excerpts = MAX_EXCERPTS - EXPLANATION_SIZE * entries.size();
+        int excerpts = Math.max(1, MAX_EXCERPTS - EXPLANATION_SIZE * entries.size() - Math.min(1, experiments.size()));
         for (LessonSearch.Hit hit : hits.subList(0, Math.min(hits.size(), excerpts))) {
             String command = "/goto " + syllabus.shortName(hit.lesson()) + " "
                     + hit.passage().part();
             page.indented(2, Span.command(command), Span.strong(Message.of("  {0}", hit.title())))
                     .indented(2, Span.plain(Message.of("  {0}", hit.excerpt())));
+        }
+        for (Experiments.Entry experiment : experiments) {
+            page.indented(
+                    2,
+                    Span.command("/play " + experiment.name()),
+                    Span.strong(Message.of("  {0}", Translator.current().lookUp(experiment.question()))));
         }
         List<String> others = hits.stream()
                 .skip(excerpts)

@@ -21,12 +21,12 @@ final class ShortHelpCommand implements CommandHandler<Workbook> {
             Command.CLUSTER,
             Command.WEB,
             Command.START,
-            Command.STOP,
             Command.KILL,
-            Command.LOGS,
-            Command.EDIT,
+            Command.PAUSE,
+            Command.ISOLATE,
+            Command.AUDIT,
             Command.OPEN,
-            Command.RESET,
+            Command.SAVE,
             Command.BACK);
     private static final List<Command> READING = List.of(
             Command.BACK,

@@ -1,8 +1,8 @@
 package quorumbook.repl.workbook.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.repl.attempt.AttemptSession;
@@ -23,10 +23,12 @@ final class Shorthand {
             return line.text();
         }
         if (command.controlsServers()) {
-            return new CommandArguments(arguments.text().replaceAll("[,，、]", " "))
-                    .all().stream()
-                            .map(word -> server(session, word).orElse(word))
-                            .collect(Collectors.joining(" ", line.first() + " ", ""));
+            List<String> words = new ArrayList<>(List.of(line.first()));
+            for (String word : new CommandArguments(arguments.text().replaceAll("[,，、]", " ")).all()) {
+                boolean mayBeServer = !List.of("job", "for").contains(words.get(words.size() - 1));
+                words.add(server(session, word).filter(any -> mayBeServer).orElse(word));
+            }
+            return String.join(" ", words);
         }
         // Do not expand /logs in a programming exercise, where /logs 1 may mean the program's first instance.
         if (command == Command.CONFIG

@@ -34,6 +34,9 @@ final class TimelineCommand implements CommandHandler<Workbook> {
         if (toFile && arguments.rest().isEmpty()) {
             return Reply.refused("Name a file, as in /timeline --html attempt.html");
         }
+        if (arguments.isEmpty()) {
+            workbook.session().recordInPlayground("/timeline");
+        }
         Timeline timeline = Timelines.of(workbook.session());
         if (timeline.isEmpty()) {
             return Reply.done(Page.of(Span.faint("Nothing has happened in this attempt yet.")));

@@ -30,7 +30,9 @@ public record ReferencePage(LessonLinks links, List<Entry> entries) {
             page.add(
                     question.lessons().get(0).track(),
                     Translator.current().lookUp(question.english()),
-                    "",
+                    question.experiment()
+                            .map(name -> "`./quorumbook play " + name + "`")
+                            .orElse(""),
                     question.lessons());
         }
         return page;

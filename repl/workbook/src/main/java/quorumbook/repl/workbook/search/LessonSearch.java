@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.course.Experiments;
 import quorumbook.repl.course.Glossary;
+import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.input.ErrorText;
 import quorumbook.repl.page.look.Columns;
 
@@ -105,6 +107,23 @@ public final class LessonSearch {
         boolean isUnknownName =
                 hits.isEmpty() && QueryParser.ERROR_NAME.matcher(query).find();
         return new Results(entries, hits, entries.isEmpty() && (isPastedError || isUnknownName));
+    }
+
+    /** The experiments whose comments have all terms of the query, in English or in the given language. Those that ask for them come first. */
+    public List<Experiments.Entry> experiments(String typed, List<Experiments.Entry> all, Translator language) {
+        List<Term> terms =
+                parser.terms(Normalizer.normalize(typed, Normalizer.Form.NFKC).strip());
+        return all.stream()
+                .filter(each -> !terms.isEmpty()
+                        && count(
+                                        terms,
+                                        Term.normalized(each.name() + " " + each.comments()
+                                                + language.comments(each.comments())))
+                                == terms.size())
+                .sorted(Comparator.comparingLong(
+                        each -> -count(terms, Term.normalized(each.question() + language.lookUp(each.question())))))
+                .limit(MAX_ENTRIES)
+                .toList();
     }
 
     private List<Glossary.Entry> entriesOfSubjects(List<Term> terms) {

@@ -9,15 +9,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.SideBySide;
+import quorumbook.labs.cluster.config.UsualSettings;
 import quorumbook.repl.attempt.command.CommandArguments;
-import quorumbook.repl.attempt.command.HardQuotas;
 
 class PlayOptionsTest {
     @Test
     void optionsComeInAnyOrderAndWithOrWithoutAnEqualsSign() {
         assertThat(PlayOptions.parse(new CommandArguments("--brokers=2 both --servers 5"))
                         .cluster())
-                .isEqualTo(new SideBySide(Ensemble.of(5).with(HardQuotas.ENFORCED), KRaft.combined(2)));
+                .isEqualTo(new SideBySide(
+                        Ensemble.of(5).with(UsualSettings.ZOOKEEPER),
+                        KRaft.separate(2, 1).with(UsualSettings.KAFKA)));
     }
 
     @ParameterizedTest

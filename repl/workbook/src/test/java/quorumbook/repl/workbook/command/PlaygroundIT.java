@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.StandardPort;
+import quorumbook.labs.fault.ClientNetwork;
 import quorumbook.lessons.LessonId;
+import quorumbook.repl.attempt.AttemptConnections;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.page.Conversation.InputResult;
 import quorumbook.repl.workbook.Journal;
@@ -54,7 +56,8 @@ class PlaygroundIT extends AtThePrompt {
             assertThat(outputOf("/play kafka --brokers 9", InputResult.FAILED)).contains("1 to 5");
             assertThat(workbook.playground().isPresent()).isFalse();
             String welcome = outputOf("/play");
-            useBothClusters(workbook.session().attempt().cluster(), welcome);
+            useBothClusters(
+                    AttemptConnections.outside(workbook.session().attempt()).orElseThrow(), welcome);
             breakAndReset();
             Cluster last = workbook.session().attempt().cluster();
             outputOf("/back");
@@ -69,14 +72,14 @@ class PlaygroundIT extends AtThePrompt {
         }
     }
 
-    private void useBothClusters(Cluster cluster, String welcome) {
+    private void useBothClusters(ClientNetwork network, String welcome) {
         assertThat(dialogue.prompt()).isEqualTo("play> ");
-        assertThat(welcome).contains(cluster.connectString(), cluster.bootstrapServers());
+        assertThat(welcome).contains(network.connectString(), network.bootstrapServers());
         for (StandardPort port : StandardPort.ALL) {
             assertThat(welcome.contains("Port " + port.number() + " is in use"))
-                    .isEqualTo(cluster.client(port.node()).port() != port.number());
+                    .isEqualTo(network.addresses().get(port.node()).port() != port.number());
         }
-        outputOf(welcome.substring(welcome.indexOf("var client"), welcome.indexOf("There is no exercise")));
+        outputOf(welcome.substring(welcome.indexOf("var client"), welcome.indexOf("/play NAME")));
         outputOf("producer.send(new ProducerRecord<>(\"from-the-ide\", \"hello\")).get()\nint mine = 0");
         assertThat(outputOf("client.getChildren(\"/\", false)")).contains("[zookeeper]");
         assertThat(outputOf("kafka-topics --list")).contains("from-the-ide");

@@ -3,16 +3,18 @@ package quorumbook.repl.engine.tools.kafka;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.engine.Output;
+import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.tools.JobProcess;
 import quorumbook.repl.engine.tools.Pipes;
 import quorumbook.repl.engine.tools.ToolFiles;
 import quorumbook.repl.input.Pipeline;
 import quorumbook.repl.input.ShellCommand;
 
-/** A console consumer that was started with {@code &}. */
-public record ConsumerJob(Pipeline pipeline, Pipes pipes, KafkaTools tools) implements JobProcess {
+/** A console consumer that was started with {@code &}. {@code command} is that of the pipeline, with the job's own addresses. */
+public record ConsumerJob(Pipeline pipeline, String command, Pipes pipes, KafkaTools tools) implements JobProcess {
     /** @throws IllegalArgumentException if the line runs another tool; the message is for the learner */
-    public static ConsumerJob of(Pipeline pipeline, String brokers, KafkaTools foreground, Output output) {
+    public static ConsumerJob of(
+            Pipeline pipeline, String command, String brokers, KafkaTools foreground, Output output) {
         if (KafkaTool.named(pipeline.command().split("\\s", 2)[0])
                 .filter(KafkaTool::isConsumer)
                 .isEmpty()) {
@@ -22,15 +24,17 @@ public record ConsumerJob(Pipeline pipeline, Pipes pipes, KafkaTools tools) impl
         Pipes pipes = new Pipes(output, new ToolFiles.OnDisk());
         KafkaTools tools = foreground.inAnotherJvm(pipes);
         tools.connect(brokers);
-        return new ConsumerJob(pipeline, pipes, tools);
+        return new ConsumerJob(pipeline, command, pipes, tools);
     }
 
     @Override
     public void run() throws InterruptedException {
-        pipes.run(
-                pipeline,
-                () -> tools.run(new ShellCommand(pipeline.command(), Optional.of(List.of()))),
-                tools::onEnoughOutput);
+        pipes.run(pipeline, () -> tools.run(new ShellCommand(command, Optional.of(List.of()))), tools::onEnoughOutput);
+    }
+
+    @Override
+    public Optional<ChildJvm> jvm() {
+        return tools.jvm();
     }
 
     @Override

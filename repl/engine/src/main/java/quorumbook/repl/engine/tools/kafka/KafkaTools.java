@@ -121,6 +121,16 @@ public final class KafkaTools implements AutoCloseable {
         return new JvmSpec(JvmSpec.ownJavaHome(), classPath, HEAP_MEGABYTES, archive, options);
     }
 
+    /** Returns tools whose JVMs get these options too. Call it before the first tool runs. */
+    public KafkaTools withOptions(List<String> jvmOptions) {
+        return new KafkaTools(() -> spec.get().withOptions(jvmOptions), jvmCache, output);
+    }
+
+    /** The tools' JVM, once a tool has started it. */
+    Optional<ChildJvm> jvm() {
+        return jvm.map(ToolsJvm::jvm);
+    }
+
     /** Creates another instance with its own JVM, so that two tools can run at the same time. */
     public KafkaTools inAnotherJvm(Output otherOutput) {
         return new KafkaTools(spec, ToolsJvmCache.none(), otherOutput);
@@ -139,6 +149,10 @@ public final class KafkaTools implements AutoCloseable {
     /** The names of the tools, sorted. */
     public List<String> names() {
         return KafkaTool.names();
+    }
+
+    public static boolean has(String tool) {
+        return KafkaTool.named(tool).isPresent();
     }
 
     /** The options that a tool takes, as far as they are known. */

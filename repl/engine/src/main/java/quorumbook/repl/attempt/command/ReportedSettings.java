@@ -1,0 +1,93 @@
+package quorumbook.repl.attempt.command;
+
+import quorumbook.labs.kit.Message;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.observe.Role;
+import quorumbook.labs.observe.ServerSight;
+import quorumbook.repl.attempt.AttemptSession;
+
+/** The settings that a running broker reports: all keys that Kafka knows, with their values, defaults and sources. */
+record ReportedSettings(Admin admin, Config config) {
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    /** Asks the preferred node, or else another broker. Empty if none answers. */
+    static Optional<ReportedSettings> read(AttemptSession session, NodeId preferred) throws InterruptedException {
+        Optional<NodeId> broker = session.observation().stream()
+                .flatMap(seen -> seen.servers().stream())
+                .filter(server -> server.node().kind() == NodeId.Kind.KAFKA
+                        && server.condition() == Condition.RUNNING
+                        && server.role() != Role.SILENT)
+                .map(ServerSight::node)
+                .max(Comparator.comparing(preferred::equals));
+        if (broker.isEmpty()) {
+            return Optional.empty();
+        }
+        Admin admin = session.attempt().bench().admin();
+        ConfigResource resource = new ConfigResource(
+                ConfigResource.Type.BROKER, Integer.toString(broker.get().number()));
+        try {
+            Map<ConfigResource, Config> described = admin.describeConfigs(
+                            List.of(resource),
+                            new DescribeConfigsOptions().includeSynonyms(true).timeoutMs(TIMEOUT_MILLIS))
+                    .all()
+                    .get();
+            return Optional.ofNullable(described.get(resource)).map(config -> new ReportedSettings(admin, config));
+        } catch (ExecutionException e) {
+            Unexpected.logFailedPoll("a broker does not describe its settings", e);
+            return Optional.empty();
+        }
+    }
+
+    List<String> keys() {
+        return config.entries().stream().map(ConfigEntry::name).toList();
+    }
+
+    Optional<String> defaultOf(String key) {
+        return valueFrom(key, ConfigEntry.ConfigSource.DEFAULT_CONFIG);
+    }
+
+    /** The value that the cluster has stored for all brokers, which overrides their files. */
+    Optional<String> clusterWide(String key) {
+        return valueFrom(key, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+    }
+
+    private Optional<String> valueFrom(String key, ConfigEntry.ConfigSource source) {
+        return Stream.ofNullable(config.get(key))
+                .flatMap(entry -> entry.synonyms().stream())
+                .filter(synonym -> synonym.source() == source && synonym.name().equals(key))
+                .flatMap(synonym -> Stream.ofNullable(synonym.value()))
+                .findFirst();
+    }
+
+    /** @throws IllegalArgumentException if the cluster does not accept the value; the message is for the learner */
+    void setClusterWide(String key, String value) throws InterruptedException {
+        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        try {
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(change)),
+                            new AlterConfigsOptions().timeoutMs(TIMEOUT_MILLIS))
+                    .all()
+                    .get();
+        } catch (ExecutionException e) {
+            throw new IllegalArgumentException(
+                    Message.of(
+                            "The cluster has not accepted {0}: {1}", key + "=" + value, String.valueOf(e.getCause())),
+                    e);
+        }
+    }
+}
