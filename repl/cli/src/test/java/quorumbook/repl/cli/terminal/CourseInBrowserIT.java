@@ -132,6 +132,22 @@ class CourseInBrowserIT implements PageActions {
         clickOn("[data-request=end-input]");
         await("!('busy' in heading.dataset)");
 
+        enter("kafka-console-producer --topic notes --reader-property parse.key=true");
+        await("'readsLines' in heading.dataset");
+        insert("ana");
+        press("Tab");
+        browser().value("""
+        const data = new DataTransfer();
+        data.setData('text/plain', 'tea\\nben\\tmilk');
+        document.querySelector('#input .cm-content').dispatchEvent(new ClipboardEvent('paste', {clipboardData: data}))""");
+        awaitText("#transcript", "tea");
+        press("d", CTRL);
+        await("!('busy' in heading.dataset)");
+        enter(
+                "kafka-console-consumer --topic notes --from-beginning --max-messages 4 --formatter-property print.key=true --formatter-property key.separator=@");
+        awaitText("#transcript", "ana@tea");
+        awaitText("#transcript", "ben@milk");
+
         type("kafka-console-consumer --topic notes --from-beginning");
         awaitText("[data-state=RUNNING]", "/exit");
         type("6 * 7");

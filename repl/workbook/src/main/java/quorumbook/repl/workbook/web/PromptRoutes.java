@@ -47,7 +47,8 @@ final class PromptRoutes {
     void addTo(JavalinConfig config, PageGuard guard) {
         config.routes.post(guard.path("input"), request -> Requests.sendJson(request, input(request, text(request))));
         config.routes.post(guard.path("input-completions"), request -> Requests.sendJson(request, complete(request)));
-        config.routes.post(guard.path("end-input"), request -> commands.answer(RemoteCommands.END, HANDOVER_TIMEOUT));
+        config.routes.post(
+                guard.path("end-input"), request -> commands.answer(List.of(RemoteCommands.END), HANDOVER_TIMEOUT));
         config.routes.post(guard.path("stop"), request -> stop());
         config.routes.post(guard.path("action"), this::actOnServer);
     }

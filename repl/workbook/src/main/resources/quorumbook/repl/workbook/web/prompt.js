@@ -115,10 +115,15 @@ function enter() {
   hasQueuedAnswer ||= 'readsLines' in workbook;
   const at = hasQueuedAnswer ? whole.length : input.state.selection.main.to;
   input.dispatch({ changes: { from: at, insert: '\n' }, selection: { anchor: at + 1 }, scrollIntoView: true });
-  const sending = queue.then(() => at === whole.length ? sendLines() : sendAround(whole.slice(0, at), whole.slice(at))).catch(reportError);
+  enqueue(() => at === whole.length ? sendLines() : sendAround(whole.slice(0, at), whole.slice(at)));
+  return true;
+}
+
+/** @param {() => Promise<void>} step */
+function enqueue(step) {
+  const sending = queue.then(step).catch(reportError);
   queue = sending;
   sending.then(() => { hasQueuedAnswer &&= queue !== sending; });
-  return true;
 }
 
 /** @param {1 | -1} by 1 goes to the older input */
@@ -159,10 +164,11 @@ function takeCompletions() {
   return taken;
 }
 
-/** In an empty input, Tab moves the focus as usual. */
+/** In an empty input, Tab moves the focus as usual. For a program that reads lines, it is a character. */
 function tab() {
   if (!text()) return false;
-  if (!acceptCompletion(input)) complete();
+  if ('readsLines' in workbook) input.dispatch(input.state.replaceSelection('\t'));
+  else if (!acceptCompletion(input)) complete();
   return true;
 }
 
@@ -174,9 +180,12 @@ function interrupt() {
   return true;
 }
 
+/** A line that has no line end yet is sent first. */
 function endInput() {
-  if (!text() && 'readsLines' in workbook) signal('end-input');
-  return !text();
+  if (!('readsLines' in workbook)) return !text();
+  if (text()) enter();
+  enqueue(() => signal('end-input'));
+  return true;
 }
 
 function takeOffer() {
@@ -203,8 +212,12 @@ const input = new EditorView({
       { key: 'Ctrl-d', run: endInput },
       ...standardKeymap, ...historyKeymap,
     ]),
-    EditorView.updateListener.of(({ state }) => {
+    EditorView.updateListener.of(({ state, transactions }) => {
       if (state.doc.lines === 1) byId('unfinished').hidden = true;
+      if ('readsLines' in workbook && transactions.some(each => each.isUserEvent('input.paste'))) {
+        hasQueuedAnswer = true;
+        enqueue(sendLines);
+      }
     }),
   ],
 });

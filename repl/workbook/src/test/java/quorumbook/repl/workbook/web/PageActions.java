@@ -17,26 +17,7 @@ public interface PageActions {
     Path PICTURES = Path.of("target", "web");
     int CTRL = 2;
     Map<String, Integer> KEY_CODES = Map.of(
-            "ArrowUp",
-            38,
-            "Enter",
-            13,
-            "Escape",
-            27,
-            "ArrowLeft",
-            37,
-            "ArrowRight",
-            39,
-            "ArrowDown",
-            40,
-            "f",
-            70,
-            "a",
-            65,
-            "c",
-            67,
-            "Tab",
-            9);
+            "ArrowUp", 38, "Enter", 13, "Escape", 27, "ArrowLeft", 37, "ArrowRight", 39, "ArrowDown", 40, "Tab", 9);
 
     Browser browser();
 
@@ -147,7 +128,8 @@ public interface PageActions {
     }
 
     default void press(String key, int modifiers) {
-        int code = Objects.requireNonNull(KEY_CODES.get(key));
+        int code =
+                key.length() == 1 ? Character.toUpperCase(key.charAt(0)) : Objects.requireNonNull(KEY_CODES.get(key));
         String text = key.equals("Enter") ? "\r" : "";
         browser()
                 .ask(
