@@ -21,7 +21,7 @@ class FaultKindTest {
     @Test
     void recognizesEachFaultByItsStoredDescription() {
         try (ClientLink link =
-                ClientLink.open(NodeId.zk(1), new Endpoint("127.0.0.1", 1), ZooKeeperConversation::new)) {
+                ClientLink.open(NodeId.zk(1), new Endpoint("127.0.0.1", 1), 0, ZooKeeperConversation::new)) {
             assertThat(kinds(new Fault.ClientsCut(link))).containsExactly(FaultKind.CUT_OFF);
             assertThat(kinds(new Fault.SessionCutOff("worker", link, 1))).containsExactly(FaultKind.CUT_OFF);
             assertThat(kinds(new Fault.SessionExpired("worker", 1, new byte[0])))

@@ -1,9 +1,9 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.kit.Message;
 import java.io.IOException;
 import java.util.Optional;
 import quorumbook.labs.fault.ClientNetwork;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptConnections;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.ClientEvents;

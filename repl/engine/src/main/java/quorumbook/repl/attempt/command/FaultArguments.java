@@ -1,6 +1,5 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.kit.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Software;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.ClientEvents;
 
 /**

@@ -1,6 +1,5 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.kit.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.ControllerQuorum;
 import quorumbook.lessons.Nearest;
 import quorumbook.repl.attempt.AttemptSession;

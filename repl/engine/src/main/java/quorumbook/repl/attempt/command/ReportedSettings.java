@@ -1,6 +1,5 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.kit.Message;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Role;
 import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;

@@ -1,10 +1,10 @@
 package quorumbook.repl.attempt.command;
 
-import quorumbook.labs.kit.Message;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import quorumbook.labs.kit.Message;
 
 /** Reads and writes a time such as {@code 10s}, {@code 500ms} or {@code 2m}. */
 final class TypedDuration {

@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.audit;
 
-import quorumbook.labs.kit.Message;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import quorumbook.agent.trace.SendLog;
+import quorumbook.labs.kit.Message;
 
 /** What producers have sent to one topic, from the files of {@link SendLog}. */
 public record Sends(List<Send> all) {

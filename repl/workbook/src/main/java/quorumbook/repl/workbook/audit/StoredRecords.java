@@ -1,6 +1,5 @@
 package quorumbook.repl.workbook.audit;
 
-import quorumbook.labs.kit.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.Endpoint;
 import quorumbook.labs.cluster.NodeId;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.BrokerMetadata;
 import quorumbook.labs.observe.PartitionSight;
 

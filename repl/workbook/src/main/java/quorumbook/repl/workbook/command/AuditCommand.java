@@ -1,19 +1,18 @@
 package quorumbook.repl.workbook.command;
 
-import quorumbook.repl.workbook.Workbook;
-import quorumbook.labs.kit.Message;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.TopicDeletion;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.CommandHandler;
-
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.workbook.Playground;
+import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.audit.Audit;
 import quorumbook.repl.workbook.audit.CannotTell;
 import quorumbook.repl.workbook.audit.Sends;

@@ -1,11 +1,11 @@
 package quorumbook.repl.workbook.command;
 
-import quorumbook.labs.kit.Message;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import quorumbook.labs.kit.Message;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.attempt.Fact;
 import quorumbook.repl.attempt.command.Reply;

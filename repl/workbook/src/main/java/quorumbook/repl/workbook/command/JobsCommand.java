@@ -52,7 +52,7 @@ final class JobsCommand implements CommandHandler<AttemptSession> {
                     .forEach((number, command) -> page.line(
                             Span.code("[" + number + "] " + command),
                             Span.faint(jobs.hasReturned(number) ? Message.of("  {0}", Texts.of("has returned")) : ""),
-Span.warning(faultOf(jobs, number))));
+                            Span.warning(faultOf(jobs, number))));
             java.ifPresent(any -> page.line(Span.plain("Threads of your Java still run. /jobs stop ends them.")));
         } else {
             jobs.stopAll();
