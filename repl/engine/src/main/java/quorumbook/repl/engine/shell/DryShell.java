@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import quorumbook.agent.protocol.Payload;
 import quorumbook.agent.protocol.ReplyType;
 import quorumbook.repl.engine.Connections;
@@ -36,6 +37,15 @@ final class DryShell implements AutoCloseable {
 
     /** One compiled input, with the checkpoint that undoes it and its compile errors. */
     private record Step(Checkpoint before, String input, List<Result.Rejected> rejections) {}
+
+    /** @param retried the results of earlier declarations that waited for this source */
+    record Compiled(String source, Optional<Result> result, List<Result> retried) {
+        Stream<Result.Rejected> rejections() {
+            return Stream.concat(result.stream(), retried.stream())
+                    .filter(Result.Rejected.class::isInstance)
+                    .map(Result.Rejected.class::cast);
+        }
+    }
 
     /**
      * A compile error in one of the loaded inputs.
@@ -142,10 +152,7 @@ final class DryShell implements AutoCloseable {
         steps.add(new Step(
                 before,
                 input,
-                compile(input).stream()
-                        .filter(Result.Rejected.class::isInstance)
-                        .map(Result.Rejected.class::cast)
-                        .toList()));
+                compile(shell, input).stream().flatMap(Compiled::rejections).toList()));
     }
 
     private void keepAtMostSteps(int count) {
@@ -161,31 +168,31 @@ final class DryShell implements AutoCloseable {
         }
     }
 
-    private List<Result> compile(String input) {
-        List<Result> results = new ArrayList<>();
+    /** Compiles one input as the prompt does: source files as a whole if they can be, and otherwise snippet by snippet. */
+    static List<Compiled> compile(Shell shell, String input) {
         Optional<JavaSources> sources = JavaSources.of(input);
         if (sources.isEmpty()) {
-            compileSnippets(input, results);
-        } else {
-            shell.evaluate(input, input, 0)
-                    .ifPresentOrElse(
-                            results::add,
-                            () -> shell.snippetsOf(sources.get().files().get(0))
-                                    .forEach(each -> compileSnippets(each, results)));
-            results.addAll(shell.retryWaiting());
+            return compileSnippets(shell, input);
         }
-        return results;
+        Optional<Result> whole = shell.evaluate(input, input, 0);
+        if (whole.isPresent()) {
+            return List.of(new Compiled(input, whole, shell.retryWaiting()));
+        }
+        return shell.snippetsOf(sources.get().files().get(0)).stream()
+                .flatMap(each -> compileSnippets(shell, each).stream())
+                .toList();
     }
 
-    private void compileSnippets(String input, List<Result> results) {
+    private static List<Compiled> compileSnippets(Shell shell, String input) {
+        List<Compiled> results = new ArrayList<>();
         String rest = input;
         while (!rest.isBlank()) {
             Shell.Piece piece = shell.analyze(rest);
             String snippet = piece.snippet().orElse(rest).strip();
-            shell.evaluate(snippet, snippet, 0).ifPresent(results::add);
-            results.addAll(shell.retryWaiting());
+            results.add(new Compiled(snippet, shell.evaluate(snippet, snippet, 0), shell.retryWaiting()));
             rest = piece.snippet().isEmpty() ? "" : piece.remaining();
         }
+        return results;
     }
 
     /** The errors of the loaded inputs, including the names that they use but that are not declared. */
@@ -256,7 +263,7 @@ final class DryShell implements AutoCloseable {
     }
 
     /** Pretends that every class was loaded and every snippet ran. */
-    private static final class NoJvm implements AgentLink {
+    static final class NoJvm implements AgentLink {
         @Override
         public byte[] perform(byte[] command) {
             return Payload.of(ReplyType.VALUE, "");

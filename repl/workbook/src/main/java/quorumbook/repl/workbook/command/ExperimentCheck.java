@@ -13,7 +13,7 @@ import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.attempt.command.FaultArguments;
 import quorumbook.repl.attempt.command.Nodes;
 import quorumbook.repl.engine.Connections;
-import quorumbook.repl.engine.snippet.JavaCheck;
+import quorumbook.repl.engine.shell.JavaCheck;
 import quorumbook.repl.engine.tools.kafka.KafkaTools;
 import quorumbook.repl.input.BackgroundCall;
 import quorumbook.repl.input.Language;

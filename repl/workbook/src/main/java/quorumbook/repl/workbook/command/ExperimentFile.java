@@ -21,7 +21,7 @@ import quorumbook.repl.attempt.TypedLines;
 import quorumbook.repl.attempt.command.Command;
 import quorumbook.repl.attempt.command.CommandArguments;
 import quorumbook.repl.course.Experiments;
-import quorumbook.repl.engine.snippet.JavaCheck;
+import quorumbook.repl.engine.shell.JavaCheck;
 import quorumbook.repl.file.MarkerLine;
 import quorumbook.repl.file.SavedText;
 import quorumbook.repl.input.BackgroundCall;
@@ -94,7 +94,7 @@ public record ExperimentFile(Path file, ClusterSpec cluster, List<Step> steps) {
         if (PlayOptions.KINDS.contains(name) || !Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        try (JavaCheck java = new JavaCheck(LearnerArchive.settings())) {
+        try (JavaCheck java = new JavaCheck(LearnerArchive.settings().spec().joinedClassPath())) {
             ExperimentFile experiment = parse(file, SavedText.read(file), java);
             new ExperimentCheck(experiment, java).requireValid(shipped.isEmpty());
             return Optional.of(experiment);

@@ -9,7 +9,7 @@ import quorumbook.repl.attempt.Interpreters;
 import quorumbook.repl.attempt.command.JobStarted;
 import quorumbook.repl.attempt.command.Reply;
 import quorumbook.repl.engine.Connections;
-import quorumbook.repl.engine.snippet.JavaCheck;
+import quorumbook.repl.engine.shell.JavaCheck;
 import quorumbook.repl.input.JavaWords;
 import quorumbook.repl.runtime.LearnerArchive;
 
@@ -45,7 +45,7 @@ final class PlaygroundJobs {
 
     /** A job that cannot run must not take a number, and must not be saved. */
     static void requireCompiles(List<String> inputs, ClusterSpec cluster) {
-        try (JavaCheck java = new JavaCheck(LearnerArchive.settings())) {
+        try (JavaCheck java = new JavaCheck(LearnerArchive.settings().spec().joinedClassPath())) {
             inputs.forEach(input -> java.require(input, Connections.placeholdersFor(cluster)));
         }
     }
