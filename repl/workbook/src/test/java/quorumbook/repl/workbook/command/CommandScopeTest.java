@@ -19,7 +19,7 @@ class CommandScopeTest extends AtThePrompt {
     private static final List<String> ALSO_IN_A_SUBMISSION =
             List.of("check", "cluster", "logs", "config", "help", "exit");
     private static final List<String> NOT_IN_THE_PLAYGROUND =
-            List.of("check hint answer predict watch save submit skip next task restore core system try".split(" "));
+            List.of("check hint answer predict watch submit skip next task restore core system try".split(" "));
 
     @ParameterizedTest
     @EnumSource
