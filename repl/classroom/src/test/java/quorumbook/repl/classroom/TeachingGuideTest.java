@@ -35,8 +35,9 @@ class TeachingGuideTest {
         List<String> sections =
                 Stream.of(read(guide).split("\n#+ ")).filter(ROW.asPredicate()).toList();
         List<String> lab = lessons(sections.get(0), 90);
+        assertThat(lessons(sections.get(1), 60)).as("the workshop's lessons").isEmpty();
         List<List<String>> weeks =
-                sections.stream().skip(1).map(week -> lessons(week, 120)).toList();
+                sections.stream().skip(2).map(week -> lessons(week, 120)).toList();
 
         assertThat(weeks.stream().flatMap(List::stream)).containsExactlyElementsOf(corePath());
         assertThat(assigned("lab.yaml")).containsExactly(exercises(lab));
