@@ -21,11 +21,6 @@ class ExerciseFormsTest {
 
     private static final Set<String> FORMS = Set.of("inspect", "inspectTree", "experiment", "program");
 
-    /** These name a check or a phase by a string that the compiler cannot check, or belong to no form. */
-    private static final String EARLIER_API =
-            "quorumbook\\.labs\\.kit\\.(Exercise\\$Builder\\.(trial|search)\\(|Search\\.when\\("
-                    + "|Checks\\.(callable|testedIn)\\(|(Trial|Case)\\.(charge\\(java|passes\\()).*";
-
     @Test
     void eachExerciseIsAStateAnExperimentOrAProgram() {
         assertThat(Catalogue.labs())
@@ -40,21 +35,6 @@ class ExerciseFormsTest {
                 .allSatisfy(lab -> assertThat(lab.getClass().getMethod("checks").getDeclaringClass())
                         .as("%s", lab.id())
                         .isEqualTo(Exercise.class));
-    }
-
-    @Test
-    void noExerciseUsesTheEarlierApi() {
-        assertThat(EXERCISES.stream()
-                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
-                        .filter(call -> call.getTarget().getFullName().matches(EARLIER_API))
-                        .map(JavaMethodCall::getDescription))
-                .isEmpty();
-    }
-
-    @Test
-    void anExercisesPackageHoldsNoEarlierJudges() {
-        assertThat(EXERCISES.stream().flatMap(type -> type.getMethods().stream()))
-                .noneMatch(method -> Set.of("earlierJudges", "checksFor").contains(method.getName()));
     }
 
     private static Stream<String> forms(Lab lab) {

@@ -11,14 +11,11 @@ import quorumbook.labs.ScoringRun;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
-import quorumbook.labs.history.Note;
 import quorumbook.labs.kit.RequiredMethods;
 import quorumbook.repl.proof.Answer;
 
 /** Continues a typed exercise's recording with a scoring run. That needs no servers, except for a second trial, which {@link PointsIT} has. */
 final class RecordedPoints {
-    private static final Note<Long> REVISION = Note.number("revision of the partial credit");
-
     private RecordedPoints() {}
 
     static List<Answer> typedAnswers() {
@@ -33,9 +30,7 @@ final class RecordedPoints {
     }
 
     static History withScoringRun(History trial) {
-        long latest = Integer.MAX_VALUE;
-        return ScoringRun.appended(
-                trial, List.of(ScoringRun.BEGUN.event(Instant.EPOCH, true), REVISION.event(Instant.EPOCH, latest)));
+        return ScoringRun.appended(trial, List.of(ScoringRun.BEGUN.event(Instant.EPOCH, true)));
     }
 
     /** Out of 10, without a rubric. */

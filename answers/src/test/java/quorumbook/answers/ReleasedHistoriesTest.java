@@ -15,12 +15,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import quorumbook.labs.Lab;
+import quorumbook.labs.Report;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.HistoryFile;
-import quorumbook.labs.legacy.StoredHistories;
+import quorumbook.labs.kit.Exercise;
 
 /**
- * A stored receipt must replay to its stored verdict, although the trial has changed since. Each entry of an archive has the verdicts
- * that the release gave to an answer in its first line, and then the history.
+ * The released answers' histories must still be read whole, and keep their verdicts unless their exercise has a later revision. Each entry
+ * of an archive has the verdicts that the release gave to an answer in its first line, and then the history.
  */
 class ReleasedHistoriesTest {
     /** From 23eb7738 on, an archive has only the histories that differ from those of the earlier releases. */
@@ -52,9 +54,7 @@ class ReleasedHistoriesTest {
                     String[] parts = new String(zip.getInputStream(entry).readAllBytes(), UTF_8).split("\n", 2);
                     tests.add(dynamicTest(
                             entry.getName(),
-                            () -> assertThat(verdicts(lab, parts[1]))
-                                    .as("%s of %s", entry.getName(), release)
-                                    .containsExactly(parts[0].split(" "))));
+                            () -> verify(lab, entry.getName() + " of " + release, parts[0], parts[1])));
                 }
             }
         } catch (IOException e) {
@@ -63,8 +63,15 @@ class ReleasedHistoriesTest {
         return tests.stream();
     }
 
-    private static Stream<String> verdicts(Lab lab, String history) {
-        return StoredHistories.judge(lab, HistoryFile.parse("history", history).history()).judged().stream()
-                .map(each -> each.check().id() + "=" + each.verdict().word());
+    private static void verify(Lab lab, String name, String verdicts, String text) {
+        HistoryFile.Kept kept = HistoryFile.parse("history", text);
+        assertThat(kept.complaints()).as(name).isEmpty();
+        assertThat(kept.history().all(Event.Unread.class)).as(name).isEmpty();
+        if (Exercise.revisionOf(kept.history()) == ((Exercise) lab).revision()) {
+            assertThat(Report.of(lab, kept.history()).judged())
+                    .as(name)
+                    .map(each -> each.check().id() + "=" + each.verdict().word())
+                    .containsExactly(verdicts.split(" "));
+        }
     }
 }

@@ -86,19 +86,6 @@ enum Rule {
                     .resideInAnyPackage("quorumbook.labs.zookeeper..", "quorumbook.labs.kafka.."),
             "quorumbook.labs.names"),
 
-    ONLY_REPLAY_USES_THE_LEGACY_JUDGES(
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("quorumbook.labs.legacy..")
-                    .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.cli.ReplayCli")
-                    // judges a stored history again, to translate its stored result
-                    .and()
-                    .doNotHaveFullyQualifiedName("quorumbook.repl.grading.run.Results")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("quorumbook.labs.legacy.."),
-            "quorumbook.broken.legacy"),
     ONLY_ITS_SUB_COMMAND_USES_THE_BENCHMARKS(
             noClasses()
                     .that()

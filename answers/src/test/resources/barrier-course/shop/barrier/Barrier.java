@@ -1,25 +1,25 @@
 package shop.barrier;
 
-import java.util.List;
-import quorumbook.labs.Check;
 import quorumbook.labs.kit.*;
 
-/** Uses expectBlocked and awaitWatch in a script, and then a search. */
 public final class Barrier extends Exercise {
-    private static final String CLOSED = "the door is closed";
-    private static final String OPENS = "the door opens";
+    private static final Claim WAITS = Claim.of("waits", "it waits with a watch").calling("awaitOpen(String door)");
+    private static final Claim WAKES_UP = Claim.of("wakes-up", "it returns when the door opens");
 
     public Barrier() {
-        super(named("shop/barrier").given(draw -> draw.word("door", "/door-")).trial(2, Barrier::trial));
+        super(named("shop/barrier")
+                .given(draw -> draw.word("door", "/door-"))
+                .program(2, WAITS, WAKES_UP)
+                .searches(
+                        WAITS.holdsWhen("the door is closed", Barrier::closed),
+                        WAKES_UP.holdsWhen("the door opens", Barrier::opens)));
     }
 
-    private static void trial(Trial trial) throws Exception {
-        trial.phase(CLOSED);
-        String door = trial.freshZnode("door");
-        Worker customer = trial.worker("customer").start(Call.of("awaitOpen", door));
-        customer.expectBlocked();
-        customer.awaitWatch(door);
-        trial.search(Search.when(OPENS, Barrier::opens));
+    private static void closed(Case run) throws Exception {
+        Worker customer = run.worker("customer").start(Call.of("awaitOpen", run.freshZnode("door")));
+        Polling.expectWatch(run, customer);
+        run.settle();
+        run.expect(customer.end().isEmpty(), "the call is still waiting", "it has returned");
     }
 
     private static void opens(Case run) throws Exception {
@@ -31,12 +31,5 @@ public final class Barrier extends Exercise {
         customer.awaitThat("the wait", true, () -> run.wasDisturbed() || customer.watches().contains(door));
         open.run();
         customer.awaitReturn();
-    }
-
-    @Override
-    public List<Check> checks() {
-        return List.of(
-                check("waits", "it waits with a watch", Checks.callable("awaitOpen", Checks.completes(CLOSED))),
-                check("wakes-up", "it returns when the door opens", Checks.completes(OPENS)));
     }
 }

@@ -23,7 +23,6 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
-import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
@@ -272,53 +271,5 @@ public final class Bench implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#setPrograms} */
-    @Deprecated
-    public void lend(Programs programs) {
-        runner.setPrograms(programs);
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#setShelf} */
-    @Deprecated
-    public void lend(Shelf shelf) {
-        runner.setShelf(shelf);
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#setProgress} */
-    @Deprecated
-    public void tell(Progress listener) {
-        runner.setProgress(listener);
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#setSearchListener} */
-    @Deprecated
-    public void followSearches(SearchListener listener) {
-        runner.setSearchListener(listener);
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#searchListener} */
-    @Deprecated
-    public SearchListener searchListener() {
-        return runner.searchListener();
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#requestExtendedCheck} */
-    @Deprecated
-    public void requestExtendedCheck(boolean requested) {
-        runner.requestExtendedCheck(requested);
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#expectLateWork} */
-    @Deprecated
-    public void expectLateWork() {
-        runner.expectLateWork();
-    }
-
-    /** @deprecated only a runner needs it; see {@link RunnerContext#hasLateWork} */
-    @Deprecated
-    public boolean hasLateWork() {
-        return runner.hasLateWork();
     }
 }

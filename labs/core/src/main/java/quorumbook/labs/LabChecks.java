@@ -13,7 +13,7 @@ public interface LabChecks {
     /** The checks, in the order in which they are judged and shown. */
     List<Check> checks();
 
-    /** The checks to use for this history. Override it if a history from an earlier version of the trial must be judged differently. */
+    /** The checks to use for this history. The kit drops the prerequisite of a check to which the trial has attributed its failure. */
     default List<Check> checksFor(History history) {
         return checks();
     }

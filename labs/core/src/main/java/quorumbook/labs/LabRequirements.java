@@ -46,14 +46,4 @@ public interface LabRequirements {
     default boolean comparesTimings() {
         return false;
     }
-
-    /**
-     * The least time that an attempt takes.
-     *
-     * @deprecated nothing reads it; do not override it
-     */
-    @Deprecated
-    default Floor floor() {
-        return Floor.none();
-    }
 }

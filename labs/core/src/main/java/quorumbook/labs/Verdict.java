@@ -85,22 +85,6 @@ public sealed interface Verdict {
                 : this;
     }
 
-    /** Like {@link #at}, with the last event of this type. Returns this verdict if there is none. */
-    default Verdict atLast(History history, Class<? extends Event> kind) {
-        return history.last(kind).map(event -> at(history, event)).orElse(this);
-    }
-
-    /** Like {@link #at}, with the last note of this name. Returns this verdict if there is none. */
-    default Verdict atNoted(History history, String name) {
-        OptionalInt index = history.lastNoted(name);
-        return index.isPresent() ? at(history, history.events().get(index.getAsInt())) : this;
-    }
-
-    /** Like {@link #at}, with the answer to this question. Returns this verdict if there is none. */
-    default Verdict atAnswer(History history, String question) {
-        return history.prediction(question).map(answer -> at(history, answer)).orElse(this);
-    }
-
     static Verdict unknown(String why, String next) {
         return new Unknown(why, next);
     }

@@ -50,33 +50,12 @@ class VerdictTest {
     }
 
     @Test
-    void aFailPointsAtWhatShowsIt() {
-        Instant at = Instant.EPOCH;
-        History history = new History(
-                new Given(1, Map.of()),
-                List.of(
-                        new Event.Noted(at, "down", "kafka1"),
-                        new Event.Predicted(at, "lost", "7", Map.of()),
-                        new Event.Noted(at, "down", "kafka2"),
-                        new Event.SessionOpened(at, 7)));
-        Verdict fail = Verdict.fail("nobody is down", "kafka2", "/cluster");
-
-        assertThat(events(fail.atNoted(history, "down"))).containsExactly(2);
-        assertThat(events(fail.atAnswer(history, "lost"))).containsExactly(1);
-        assertThat(events(fail.atLast(history, Event.SessionOpened.class))).containsExactly(3);
-        assertThat(events(fail.atNoted(history, "up").atAnswer(history, "found").atLast(history, Event.Led.class)))
-                .isEmpty();
-        assertThat(Verdict.pass("all run").atNoted(history, "down")).isEqualTo(Verdict.pass("all run"));
-    }
-
-    @Test
     void aSilenceOnAStarvedMachineIsNoEvidence() {
         Verdict fail = fail();
 
-        assertThat(fail.atNoted(silence(STARVED), "silence")).isInstanceOf(Verdict.Unknown.class);
         assertThat(fail.at(silence(STARVED), silence(STARVED).events().get(1))).isInstanceOf(Verdict.Unknown.class);
         assertThat(fail.unlessInVain(silence(STARVED), "silence")).isInstanceOf(Verdict.Unknown.class);
-        assertThat(fail.atNoted(silence(FAIR), "silence")).isInstanceOf(Verdict.Fail.class);
+        assertThat(fail.at(silence(FAIR), silence(FAIR).events().get(1))).isInstanceOf(Verdict.Fail.class);
         assertThat(fail.unlessInVain(silence(FAIR), "silence")).isEqualTo(fail);
     }
 
@@ -84,14 +63,15 @@ class VerdictTest {
     void aMachineThatWasStarvedAnotherTimeExcusesNothing() {
         Verdict fail = Verdict.fail("one holder", "two", "/list");
 
-        assertThat(fail.atNoted(silence(STARVED), "holders")).isInstanceOf(Verdict.Fail.class);
+        assertThat(fail.at(silence(STARVED), silence(STARVED).events().get(0))).isInstanceOf(Verdict.Fail.class);
         assertThat(fail.unlessInVain(silence(STARVED), "holders")).isEqualTo(fail);
         assertThat(fail.unlessInVain(silence(STARVED), "nothing of that name")).isEqualTo(fail);
     }
 
     @Test
     void aStarvedMachineMakesNoPass() {
-        assertThat(Verdict.pass("all there").atNoted(silence(STARVED), "silence"))
+        assertThat(Verdict.pass("all there")
+                        .at(silence(STARVED), silence(STARVED).events().get(1)))
                 .isEqualTo(Verdict.pass("all there"));
         assertThat(fail().unlessInVain(silence(STARVED), "silence")).isNotInstanceOf(Verdict.Pass.class);
     }
@@ -120,9 +100,5 @@ class VerdictTest {
                 List.of(
                         new Event.Noted(NOON, "holders", "a, b"),
                         new Event.Noted(NOON, "silence", "nothing for 20 s", Optional.of(waited))));
-    }
-
-    private static List<Integer> events(Verdict verdict) {
-        return ((Verdict.Fail) verdict).events();
     }
 }

@@ -121,11 +121,6 @@ public final class ClientLink implements AutoCloseable {
         rules.abandon(session.granted());
     }
 
-    /** How many attempts to resume the session have been refused since {@link #keepOff}. */
-    public long callsInVain() {
-        return rules.refusedAttempts();
-    }
-
     /** Holds all frames in both directions until {@link #pass} is called. */
     public Proof hold() {
         activateFault(new ActiveFault(
@@ -157,62 +152,11 @@ public final class ClientLink implements AutoCloseable {
     }
 
     /**
-     * Drops the reply to the next request of this kind that the server carries out, and closes that connection.
+     * From now on, runs {@code action} whenever the server has answered a request of this kind, before the client gets the reply. So the
+     * data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. The action
+     * replaces an earlier one. On a link to a broker, it does not block the client's other connections.
      *
      * @param pathPrefix a path prefix that the request must match; empty for any path, which is the only choice for Kafka
-     */
-    public Proof loseNextReply(RequestKind kind, String pathPrefix) {
-        requireSupported(kind, pathPrefix);
-        activateFault(new ActiveFault(
-                "lost",
-                frameRules -> frameRules.losses().stream()
-                        .findFirst()
-                        .map(description -> Texts.of("{0}; nobody was told", description))));
-        rules.setTarget(kind, pathPrefix, FrameRules.Effect.DROP_REPLY);
-        return proof(
-                LinkVerb.INTERCEPTED.id(),
-                Texts.of("the reply to the next {0} will be lost", describeRequests(kind, pathPrefix)));
-    }
-
-    /**
-     * Drops the next request of this kind before the server gets it, and closes that connection.
-     *
-     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
-     */
-    public Proof loseNextRequest(RequestKind kind, String pathPrefix) {
-        requireSupported(kind, pathPrefix);
-        activateFault(new ActiveFault(
-                "lost", frameRules -> frameRules.losses().stream().findFirst()));
-        rules.setTarget(kind, pathPrefix, FrameRules.Effect.DROP_REQUEST);
-        return proof(
-                LinkVerb.INTERCEPTED.id(), Texts.of("the next {0} will be lost", describeRequests(kind, pathPrefix)));
-    }
-
-    /**
-     * Holds the reply to the next request of this kind, and all later frames in both directions. The caller can then change the server's
-     * state between that request and the client's next request. A Kafka client's requests that were sent before the reply arrived are not
-     * held.
-     *
-     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
-     */
-    public Proof holdNextReply(RequestKind kind, String pathPrefix) {
-        requireSupported(kind, pathPrefix);
-        activateFault(new ActiveFault(
-                "held",
-                frameRules ->
-                        frameRules.heldReply().map(description -> Texts.of("{0}; the answer was held", description))));
-        rules.setTarget(kind, pathPrefix, FrameRules.Effect.HOLD_REPLY);
-        return proof(
-                LinkVerb.INTERCEPTED.id(),
-                Texts.of("the reply to the next {0} will be held", describeRequests(kind, pathPrefix)));
-    }
-
-    /**
-     * From now on, runs {@code action} whenever a request of this kind has been answered or dropped, before the client learns the result.
-     * So the data that the client reads may already be stale when it arrives. This is not a fault, and works alongside any fault. On a link
-     * to a broker, the action does not run for a dropped request, and does not block the client's other connections.
-     *
-     * @param pathPrefix a path prefix, as in {@link #loseNextReply}
      */
     public void meanwhile(RequestKind kind, String pathPrefix, Runnable action) {
         rules.setCallback(kind, pathPrefix, action);
@@ -222,23 +166,6 @@ public final class ClientLink implements AutoCloseable {
         if (node.kind() != NodeId.Kind.ZK) {
             throw new IllegalArgumentException(Texts.of("{0}{1} cannot be picked out", messagePrefix, node));
         }
-    }
-
-    private void requireSupported(RequestKind kind, String pathPrefix) {
-        if (kind.isForZooKeeper() != (node.kind() == NodeId.Kind.ZK)
-                || !kind.isForZooKeeper() && !pathPrefix.isEmpty()) {
-            throw new IllegalArgumentException(
-                    Texts.of("nobody asks {0} for {1}", node, describeRequests(kind, pathPrefix)));
-        }
-    }
-
-    private static String describeRequests(RequestKind kind, String pathPrefix) {
-        return pathPrefix.isEmpty() ? kind.displayName() : Texts.of("{0} of {1}", kind.displayName(), pathPrefix);
-    }
-
-    /** Whether the reply that {@link #holdNextReply} waits for has arrived, and is being held. */
-    public boolean holdsReply() {
-        return rules.heldReply().isPresent();
     }
 
     /** How many requests clients have sent on this link. A ZooKeeper client's housekeeping, such as pings, does not count. */
@@ -254,11 +181,6 @@ public final class ClientLink implements AutoCloseable {
     /** The bytes of the longest ZooKeeper request or reply so far, counted as {@code jute.maxbuffer} counts them. */
     public int longestPacket() {
         return rules.traffic().longestPacket();
-    }
-
-    /** How many watch notifications the server has sent on this link. */
-    public long notifications() {
-        return rules.traffic().notifications();
     }
 
     /** How many new connections were closed at once because the link was cut, including the verification by {@link #cut}. */

@@ -261,69 +261,6 @@ public sealed interface Fault
         }
     }
 
-    /**
-     * The server carries out the next request of this kind, but the client loses its connection instead of getting the reply. A request
-     * that the server refuses is skipped.
-     *
-     * @param below the path prefix that the request must match
-     * @deprecated use {@code Disturbance.lostReply()} in a fault search
-     */
-    @Deprecated
-    record LostReply(ClientLink link, RequestKind kind, String below) implements OnClientLink {
-        /** Matches a request for any path. */
-        public LostReply(ClientLink link, RequestKind kind) {
-            this(link, kind, "");
-        }
-
-        @Override
-        public String words() {
-            return Texts.of("reply of {0} to {1} lost", link.node(), kind.displayName());
-        }
-
-        @Override
-        public List<Proof> inflict(Cluster cluster) {
-            return List.of(link.loseNextReply(kind, below));
-        }
-    }
-
-    /**
-     * The next request of this kind never reaches the server. The client loses its connection, as it would if only the reply were lost.
-     *
-     * @param below the path prefix that the request must match
-     * @deprecated use {@code Disturbance.lostRequest()} in a fault search
-     */
-    @Deprecated
-    record LostRequest(ClientLink link, RequestKind kind, String below) implements OnClientLink {
-        @Override
-        public String words() {
-            return Texts.of("request to {0} for {1} lost", link.node(), kind.displayName());
-        }
-
-        @Override
-        public List<Proof> inflict(Cluster cluster) {
-            return List.of(link.loseNextRequest(kind, below));
-        }
-    }
-
-    /**
-     * Holds the reply to the next request of this kind, so that the trial can act before the client sends another request.
-     *
-     * @param below the path prefix that the request must match
-     * @deprecated use {@code Disturbance.change} in a fault search
-     */
-    @Deprecated
-    record ReplyHeld(ClientLink link, RequestKind kind, String below) implements OnClientLink {
-        @Override
-        public String words() {
-            return Texts.of("reply of {0} to {1} held", link.node(), kind.displayName());
-        }
-
-        @Override
-        public List<Proof> inflict(Cluster cluster) {
-            return List.of(link.holdNextReply(kind, below));
-        }
-    }
-
     /** A fault on the connection between clients and a server. */
     sealed interface OnClientLink extends Fault {
         ClientLink link();

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Decides which protocol frames the proxy {@link ClientLink} drops, holds or delays, and records what the proxy did. Thread-safe. */
+/** Decides which protocol frames the proxy {@link ClientLink} refuses, holds or delays, and records what the proxy did. Thread-safe. */
 final class FrameRules {
     private final ConsumerLag lag = new ConsumerLag();
     private boolean cut;
@@ -18,11 +18,6 @@ final class FrameRules {
     private Duration delay = Duration.ZERO;
     private OptionalLong blockedSession = OptionalLong.empty();
     private long refusedAttempts;
-    private Optional<RequestFilter> target = Optional.empty();
-    private Optional<RequestFilter> matchedTarget = Optional.empty();
-    private Effect effect = Effect.DROP_REPLY;
-    private final List<String> losses = new ArrayList<>();
-    private Optional<String> heldReply = Optional.empty();
     private long heldFrames;
     private long delayedFrames;
     // The fields below last for the life of the link, and are not reset when a fault is healed.
@@ -38,16 +33,8 @@ final class FrameRules {
     /** Selects requests by kind and by the path prefix {@code pathPrefix}. An empty prefix matches every path. */
     private record RequestFilter(RequestKind kind, String pathPrefix) {}
 
-    /** An action to run whenever a matching request has been answered or dropped, before the client learns the result. */
+    /** An action to run whenever a matching request has been answered, before the client learns the result. */
     private record Callback(RequestFilter request, Runnable action) {}
-
-    /** What the fault does to the targeted request or its reply. */
-    enum Effect {
-        DROP_REPLY,
-        /** The reply is held in the proxy, together with all later frames in both directions. */
-        HOLD_REPLY,
-        DROP_REQUEST
-    }
 
     TrafficCounts traffic() {
         return traffic;
@@ -64,11 +51,6 @@ final class FrameRules {
         delay = Duration.ZERO;
         blockedSession = OptionalLong.empty();
         refusedAttempts = 0;
-        target = Optional.empty();
-        matchedTarget = Optional.empty();
-        effect = Effect.DROP_REPLY;
-        losses.clear();
-        heldReply = Optional.empty();
         heldFrames = 0;
         delayedFrames = 0;
         notifyAll();
@@ -146,65 +128,12 @@ final class FrameRules {
         return refusedAttempts;
     }
 
-    synchronized void setTarget(RequestKind kind, String pathPrefix, Effect newEffect) {
-        target = Optional.of(new RequestFilter(kind, pathPrefix));
-        effect = newEffect;
-    }
-
-    /**
-     * Returns whether this request is the one that the fault targets. It matches only once, and the filter then moves to {@link #matchedTarget}.
-     *
-     * @param hasPathPrefix tests whether the request has a path with the given prefix
-     */
-    synchronized boolean matchesTarget(int code, Predicate<String> hasPathPrefix) {
-        Optional<RequestFilter> matched =
-                target.filter(each -> each.kind().hasCode(code) && hasPathPrefix.test(each.pathPrefix()));
-        if (matched.isPresent()) {
-            matchedTarget = matched;
-            target = Optional.empty();
-        }
-        return matched.isPresent();
-    }
-
-    /** Called when the targeted request arrives. Returns whether it must be dropped before the server gets it. */
-    synchronized boolean dropsRequest(String evidence) {
-        if (effect == Effect.DROP_REQUEST) {
-            recordLoss(evidence);
-        }
-        return effect == Effect.DROP_REQUEST;
-    }
-
-    /** Whether the reply to the targeted request is to be held. */
-    synchronized boolean holdsTargetedReply() {
-        return effect == Effect.HOLD_REPLY;
-    }
-
-    /** Called when the server has refused the targeted request. That request changed nothing, so the next matching request is targeted. */
-    synchronized void retarget() {
-        target = matchedTarget;
-    }
-
-    /** Called when the targeted reply arrives. Returns true if it must be dropped. Otherwise holds this reply and all later frames. */
-    synchronized boolean dropsReply(String evidence) {
-        if (effect == Effect.DROP_REPLY) {
-            recordLoss(evidence);
-            return true;
-        }
-        held = true;
-        heldReply = Optional.of(evidence);
-        return false;
-    }
-
-    synchronized Optional<String> heldReply() {
-        return heldReply;
-    }
-
     /** Sets the action for matching requests, in place of any earlier action. The action is independent of the active fault. */
     synchronized void setCallback(RequestKind kind, String pathPrefix, Runnable action) {
         callback = Optional.of(new Callback(new RequestFilter(kind, pathPrefix), action));
     }
 
-    /** The action to run once this request has been answered or dropped, if there is one. */
+    /** The action to run once this request has been answered, if there is one. */
     synchronized Optional<Runnable> callbackFor(int code, Predicate<String> hasPathPrefix) {
         return callback.filter(each -> each.request().kind().hasCode(code)
                         && hasPathPrefix.test(each.request().pathPrefix()))
@@ -220,14 +149,6 @@ final class FrameRules {
 
     synchronized List<Handshake> handshakes() {
         return List.copyOf(handshakes);
-    }
-
-    synchronized void recordLoss(String evidence) {
-        losses.add(evidence);
-    }
-
-    synchronized List<String> losses() {
-        return List.copyOf(losses);
     }
 
     synchronized long heldFrames() {

@@ -20,11 +20,6 @@ public record Handshake(long asked, long granted, Duration timeout, byte[] passw
         return password.clone();
     }
 
-    /** Whether the client has reconnected to this session. */
-    public boolean isReturnTo(long session) {
-        return asked == session && granted == session;
-    }
-
     /** Whether the client was told that this session has expired. */
     public boolean isExpiryOf(long session) {
         return asked == session && granted == 0;

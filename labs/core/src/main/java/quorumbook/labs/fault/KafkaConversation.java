@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
-import quorumbook.labs.text.Texts;
 
 /**
  * Decodes Kafka's requests (api key, version, correlation id, …) and replies (correlation id, …) on one connection. It rewrites replies
@@ -27,7 +25,6 @@ final class KafkaConversation implements Conversation {
     private final Map<Integer, RequestHeader> pendingHeaders = new ConcurrentHashMap<>();
 
     private final Map<Integer, Runnable> callbacksByCorrelationId = new ConcurrentHashMap<>();
-    private OptionalInt targetedRequest = OptionalInt.empty();
 
     KafkaConversation(FrameRules rules, BrokerAddressRewriter addressRewriter) {
         this.rules = rules;
@@ -45,12 +42,6 @@ final class KafkaConversation implements Conversation {
         rules.traffic().countRequest(apiKey);
         // A request with acks=0 never gets a reply.
         pendingHeaders.remove(correlation - MAX_PENDING);
-        if (rules.matchesTarget(apiKey, String::isEmpty)) {
-            if (rules.dropsRequest(Texts.of("request {0} never reached the broker", correlation))) {
-                return Optional.empty();
-            }
-            targetedRequest = OptionalInt.of(correlation);
-        }
         rules.callbackFor(apiKey, String::isEmpty)
                 .ifPresent(action -> callbacksByCorrelationId.put(correlation, action));
         if (ApiKeys.hasId(apiKey) && BrokerAddressRewriter.hasBrokerAddresses(ApiKeys.forId(apiKey))) {
@@ -71,21 +62,10 @@ final class KafkaConversation implements Conversation {
         int correlation = ByteBuffer.wrap(frame).getInt(LENGTH_PREFIX_BYTES);
         RequestHeader header = pendingHeaders.remove(correlation);
         Optional.ofNullable(callbacksByCorrelationId.remove(correlation)).ifPresent(Runnable::run);
-        if (dropsReply(correlation, frame)) {
-            return Optional.empty();
-        }
         if (header == null) {
             return Optional.of(frame);
         }
         // This runs outside the lock, so that requests are still forwarded while a reply is held.
         return Optional.of(addressRewriter.rewritten(rules.lag().pass(header, frame), header));
-    }
-
-    private synchronized boolean dropsReply(int correlation, byte[] frame) {
-        if (!targetedRequest.equals(OptionalInt.of(correlation))) {
-            return false;
-        }
-        targetedRequest = OptionalInt.empty();
-        return rules.dropsReply(Texts.of("the broker answered request {0} with {1} bytes", correlation, frame.length));
     }
 }

@@ -1,11 +1,10 @@
 package quorumbook.labs.fault;
 
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of client request that a fault can target, for example by dropping or holding the reply. */
+/** The kinds of client request that a disturbance can target, or that a proxy counts. */
 public enum RequestKind {
     /** The four opcodes that create a znode, and multi, which may create one too. See {@code org.apache.zookeeper.ZooDefs.OpCode}. */
     CREATE(1, 14, 15, 19, 21),
@@ -46,10 +45,6 @@ public enum RequestKind {
     /** True for a ZooKeeper request, and false for a Kafka request. */
     boolean isForZooKeeper() {
         return ordinal() < PRODUCE.ordinal();
-    }
-
-    String displayName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     static Set<RequestKind> ofZooKeeper(int type) {

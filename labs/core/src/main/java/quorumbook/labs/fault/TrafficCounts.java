@@ -3,18 +3,13 @@ package quorumbook.labs.fault;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the requests and watch notifications that have passed one {@link ClientLink}. Thread-safe. */
+/** Counts the requests that have passed one {@link ClientLink}, and measures the longest packet. Thread-safe. */
 final class TrafficCounts {
     private final Map<Integer, Long> requestCounts = new HashMap<>();
-    private long notificationCount;
     private int longestPacket;
 
     synchronized void countRequest(int code) {
         requestCounts.merge(code, 1L, Long::sum);
-    }
-
-    synchronized void countNotification() {
-        notificationCount++;
     }
 
     /** Updates the size of the longest packet. The frame includes its length prefix. */
@@ -35,9 +30,5 @@ final class TrafficCounts {
                 .filter(each -> kind.hasCode(each.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-    }
-
-    synchronized long notifications() {
-        return notificationCount;
     }
 }

@@ -1,15 +1,12 @@
 package quorumbook.labs.fault;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import quorumbook.labs.text.Texts;
 
 /**
  * Decodes ZooKeeper's client protocol on one connection: a connect request and its reply without headers, and then requests (xid, type, …)
@@ -20,9 +17,6 @@ final class ZooKeeperConversation implements Conversation {
     private static final int SHORTEST_REPLY = 20;
     /** The requests that the client library sends by itself: ping, auth, setWatches, setWatches2, closeSession (ZooDefs.OpCode). */
     private static final Set<Integer> HOUSEKEEPING_OPCODES = Set.of(11, 100, 101, 105, -11);
-
-    private static final int NOTIFICATION_XID = -1;
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
     // Byte offsets in the connect request and its reply, counting the length prefix (org.apache.zookeeper.proto).
     private static final int REQUESTED_SESSION_OFFSET = 20;
@@ -35,9 +29,7 @@ final class ZooKeeperConversation implements Conversation {
     private boolean connectAnswered;
     private long requestedSession;
     private volatile long grantedSession;
-    private OptionalInt targetedXid = OptionalInt.empty();
-    private int targetedType;
-    /** The action to run once a request has been answered or dropped, by the request's xid. */
+    /** The action to run once a request has been answered, by the request's xid. */
     private final Map<Integer, Runnable> callbacks = new HashMap<>();
 
     ZooKeeperConversation(FrameRules rules) {
@@ -45,9 +37,8 @@ final class ZooKeeperConversation implements Conversation {
     }
 
     @Override
-    public synchronized Optional<byte[]> request(byte[] frame) throws IOException {
+    public synchronized Optional<byte[]> request(byte[] frame) {
         rules.traffic().recordPacketSize(frame);
-        awaitHeldReply();
         boolean first = !connectSent;
         connectSent = true;
         if (first && frame.length >= REQUESTED_SESSION_OFFSET + Long.BYTES) {
@@ -76,14 +67,6 @@ final class ZooKeeperConversation implements Conversation {
         }
         Predicate<String> hasPathPrefix = prefix -> RequestedPaths.of(frame).anyMatch(path -> path.startsWith(prefix));
         rules.callbackFor(code, hasPathPrefix).ifPresent(action -> callbacks.put(buffer.getInt(4), action));
-        if (rules.matchesTarget(code, hasPathPrefix)) {
-            if (rules.dropsRequest(Texts.of("request {0} never reached the server", buffer.getInt(4)))) {
-                runCallback(buffer.getInt(4));
-                return Optional.empty();
-            }
-            targetedXid = OptionalInt.of(buffer.getInt(4));
-            targetedType = code;
-        }
         return Optional.of(frame);
     }
 
@@ -98,53 +81,15 @@ final class ZooKeeperConversation implements Conversation {
             grantedSession = handshake.granted();
             rules.recordHandshake(handshake);
         }
-        if (!first && frame.length >= SHORTEST_REPLY && buffer.getInt(4) == NOTIFICATION_XID) {
-            rules.traffic().countNotification();
-        }
         if (!first && frame.length >= SHORTEST_REPLY) {
-            runCallback(buffer.getInt(4));
+            Optional.ofNullable(callbacks.remove(buffer.getInt(4))).ifPresent(Runnable::run);
         }
-        if (first
-                || frame.length < SHORTEST_REPLY
-                || targetedXid.isEmpty()
-                || buffer.getInt(4) != targetedXid.getAsInt()) {
-            return Optional.of(frame);
-        }
-        targetedXid = OptionalInt.empty();
-        notifyAll();
-        if (ZooKeeperDecoder.isRefusal(targetedType, frame)) {
-            rules.retarget();
-            return Optional.of(frame);
-        }
-        boolean lost = rules.dropsReply(Texts.of(
-                "the server answered request {0} with zxid 0x{1} and error {2}",
-                buffer.getInt(4), Long.toHexString(buffer.getLong(8)), buffer.getInt(16)));
-        return lost ? Optional.empty() : Optional.of(frame);
+        return Optional.of(frame);
     }
 
     @Override
     public long session() {
         return grantedSession;
-    }
-
-    /**
-     * Delays a request until the reply that a fault will hold has arrived, for at most {@link #REPLY_TIMEOUT}. An asynchronous client sends
-     * its next request at once, and that request must not reach the server before the reply is held.
-     */
-    private void awaitHeldReply() throws IOException {
-        long end = System.nanoTime() + REPLY_TIMEOUT.toNanos();
-        try {
-            while (targetedXid.isPresent() && rules.holdsTargetedReply() && System.nanoTime() < end) {
-                wait(Math.max(1, (end - System.nanoTime()) / 1_000_000));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted behind a request that the server has not answered", e);
-        }
-    }
-
-    private void runCallback(int xid) {
-        Optional.ofNullable(callbacks.remove(xid)).ifPresent(Runnable::run);
     }
 
     synchronized Handshake handshake(ByteBuffer reply) {

@@ -183,16 +183,6 @@ final class ZooKeeperDecoder {
         }
     }
 
-    /** Whether the reply to a request with that {@code OpCode} says that the server did nothing. */
-    static boolean isRefusal(int type, byte[] frame) {
-        try {
-            return ByteBuffer.wrap(frame).getInt(ERROR_OFFSET) != 0
-                    || (type == OpCode.multi && !ofMulti(frame).ok());
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
-        }
-    }
-
     private static String result(ClientRequest request, byte[] frame) throws IOException {
         return switch (request.operation()) {
             case "create" -> name(archive(frame, REPLY_BODY_OFFSET).readString("path"));

@@ -317,10 +317,6 @@ public sealed interface Event {
             this(at, worker, operation, path, details, watch, ok, reply, source, Optional.empty());
         }
 
-        public Requested sentFrom(SourceLine line) {
-            return sentFrom(Optional.of(line), caller);
-        }
-
         public Requested sentFrom(Optional<SourceLine> line, Optional<Caller> sender) {
             return new Requested(at, worker, operation, path, details, watch, ok, reply, line, sender);
         }

@@ -2,7 +2,6 @@ package quorumbook.labs.history;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -73,11 +72,6 @@ public record Given(long seed, Map<String, String> values) {
         /** Draws a number from {@code least} to {@code most}, both included. */
         public Drawing number(String name, int least, int most) {
             return put(name, Integer.toString(least + random.nextInt(most - least + 1)));
-        }
-
-        /** Draws one of the choices. */
-        public Drawing oneOf(String name, List<String> choices) {
-            return put(name, choices.get(random.nextInt(choices.size())));
         }
 
         /** Adds a value that is not drawn. */

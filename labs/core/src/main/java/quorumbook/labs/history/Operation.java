@@ -9,11 +9,6 @@ import java.util.Optional;
  * @param ended the index of its {@link Event.Ended}, or the number of events if it never ended
  */
 public record Operation(long number, String client, Request request, Outcome outcome, int invoked, int ended) {
-    /** Whether this operation was acknowledged or refused before the other began. Always false if its outcome is unknown. */
-    public boolean precedes(Operation other) {
-        return !(outcome instanceof Outcome.Unknown) && ended < other.invoked;
-    }
-
     public boolean isOk() {
         return outcome instanceof Outcome.Ok;
     }
@@ -26,10 +21,5 @@ public record Operation(long number, String client, Request request, Outcome out
     /** The zxid or offset of the write, if it was acknowledged and the reply had one. */
     public Optional<Position> position() {
         return outcome instanceof Outcome.Ok ok ? ok.position() : Optional.empty();
-    }
-
-    /** The value in the reply, if the operation was acknowledged. */
-    public Optional<String> answer() {
-        return outcome instanceof Outcome.Ok ok ? ok.value() : Optional.empty();
     }
 }

@@ -55,17 +55,6 @@ public record Request(
         return new Request(What.SEND, topic, Optional.of(key), Optional.of(value), Map.of(ACKS, acks));
     }
 
-    /** Whether this request changes ZooKeeper's tree. */
-    public boolean writesTree() {
-        return what == What.CREATE || what == What.SET || what == What.DELETE;
-    }
-
-    /** Whether an acknowledgement guarantees that every in-sync replica has the record. */
-    public boolean asksAllReplicas() {
-        String acks = settings.getOrDefault(ACKS, "");
-        return acks.equals("all") || acks.equals("-1");
-    }
-
     @Override
     public String toString() {
         String description = what.name().toLowerCase(java.util.Locale.ROOT) + " " + target;

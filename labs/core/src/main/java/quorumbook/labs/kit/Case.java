@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.zookeeper.KeeperException;
 import quorumbook.labs.Patience;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.await.Eventually;
@@ -192,7 +191,7 @@ public final class Case extends Trial {
 
     /** Runs the action. If the case fails during it, the failure counts against this claim instead of the claim that the search proves. */
     public void charge(Claim claim, Action action) throws Exception {
-        charge(claim.id(), action);
+        context.attributeTo(claim.id(), action::run);
     }
 
     /** Like {@link #charge(Claim, Trial.Action)}, for an optional step, which is skipped once the claim {@link #hasFailed}. */
@@ -200,12 +199,6 @@ public final class Case extends Trial {
         if (!hasFailed(claim)) {
             charge(claim, action);
         }
-    }
-
-    /** @deprecated use {@link #charge(Claim, Trial.Action)} */
-    @Deprecated
-    public void charge(String check, Action action) throws Exception {
-        context.attributeTo(check, action::run);
     }
 
     /** Records a value in the enclosing trial, for a claim's judge. A value from {@link #note} is dropped when the case passes. */
@@ -239,12 +232,6 @@ public final class Case extends Trial {
         String uniqueName = super.unique(name);
         runtime.addName(uniqueName);
         return uniqueName;
-    }
-
-    /** Declared here because the released API lists it as a member of this class. */
-    @Override
-    public String freshZnode(String givenName, String data) throws KeeperException, InterruptedException {
-        return super.freshZnode(givenName, data);
     }
 
     /** @throws IllegalStateException always, since the whole search is one phase */

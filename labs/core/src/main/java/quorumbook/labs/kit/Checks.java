@@ -45,13 +45,8 @@ public final class Checks {
         });
     }
 
-    /**
-     * For an exercise's first check: fails if the trial could not call a method in {@code signatures}, and otherwise applies {@code then}.
-     *
-     * @deprecated use {@link Claim#calling}
-     */
-    @Deprecated
-    public static Judge callable(String signatures, Judge then) {
+    /** Fails if the trial could not call a method in {@code signatures}, and otherwise applies {@code then}. */
+    static Judge callable(String signatures, Judge then) {
         return evidence -> {
             requireCallable(evidence, signatures);
             return then.judge(evidence);
@@ -81,11 +76,8 @@ public final class Checks {
     /**
      * For a check that fails only if {@link Case#charge} attributes a failure to it: passes if these phases completed, and is skipped if a
      * phase did not complete.
-     *
-     * @deprecated use {@link Search#alsoTests}
      */
-    @Deprecated
-    public static Judge testedIn(String... phases) {
+    static Judge testedIn(String... phases) {
         return evidence -> {
             for (String phase : phases) {
                 if (completes(phase).verdict(evidence) instanceof Verdict.Fail) {

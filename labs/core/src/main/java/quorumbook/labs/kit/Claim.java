@@ -82,14 +82,13 @@ public final class Claim {
      *
      * @param phase the search's name, which completes "when …" in messages
      */
-    @SuppressWarnings("deprecation") // This method is the replacement for the deprecated Search.when.
     public Search holdsWhen(String phase, Search.Scenario... scenarios) {
-        return Search.when(phase, scenarios).proving(this);
+        return Search.systematic(this, phase, scenarios);
     }
 
     /** A search whose cases are random {@link Walk}s, the same in every attempt. List it after the searches from {@link #holdsWhen}. */
     public Search holdsInWalks(String phase, Walk.Scenario scenario) {
-        return Search.ofWalks(phase, scenario).proving(this);
+        return Search.ofWalks(this, phase, scenario);
     }
 
     public String id() {

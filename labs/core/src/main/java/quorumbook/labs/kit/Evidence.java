@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.fault.FaultKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
@@ -133,11 +132,6 @@ public final class Evidence {
         return all(Event.Noted.class).stream().filter(note::matches).toList();
     }
 
-    /** Whether a fault of that kind was inflicted. */
-    public boolean had(FaultKind kind) {
-        return all(Event.Inflicted.class).stream().anyMatch(fault -> kind.matches(fault.fault()));
-    }
-
     /** The last observation of a subtree. */
     public Subtree tree() {
         return new Subtree(
@@ -160,14 +154,6 @@ public final class Evidence {
     public List<Event.Called> calls(String method) {
         return all(Event.Called.class).stream()
                 .filter(call -> call.method().equals(method))
-                .toList();
-    }
-
-    /** The results of the calls of that method that returned normally. */
-    public List<String> results(String method) {
-        return calls(method).stream()
-                .filter(call -> call.end() == Event.CallEnd.RETURNED)
-                .map(Event.Called::value)
                 .toList();
     }
 

@@ -96,17 +96,9 @@ public abstract class Exercise implements Lab {
         return Check.safety(id, claim, TrialChecks.judge(id, judge));
     }
 
-    /**
-     * Override this if the current checks cannot judge the histories that an earlier revision of the trial has stored. Return one map for
-     * each earlier revision, oldest first, from check ids to the judges of that revision. A check that a map lacks keeps its current judge.
-     */
-    protected List<Map<String, Judge>> earlierJudges() {
-        return List.of();
-    }
-
-    /** See {@link Builder#revision(int)}. Each map of {@link #earlierJudges} counts as an earlier revision too. */
+    /** See {@link Builder#revision(int)}. */
     public final int revision() {
-        return Math.max(definition.revision, earlierJudges().size() + 1);
+        return definition.revision;
     }
 
     /** The revision of the exercise that has written this history. */
@@ -116,7 +108,10 @@ public abstract class Exercise implements Lab {
 
     @Override
     public List<Check> checksFor(History history) {
-        return Revisions.checksFor(history, checks(), earlierJudges());
+        Evidence evidence = Evidence.of(history);
+        return checks().stream()
+                .map(check -> TrialChecks.adaptedToTrial(check, evidence))
+                .toList();
     }
 
     /** A step that the exercise performs on a {@link Bench}, a {@link Trial} or a similar object. */
@@ -166,7 +161,7 @@ public abstract class Exercise implements Lab {
 
         /**
          * Sets the exercise's revision. Increase it when the checks can no longer judge the histories that the exercise has written so far.
-         * All stored histories of its answers are then outdated. The default is 1.
+         * The recordings of its answers are then stale, and {@code replay} shows the stored verdicts of earlier receipts. The default is 1.
          */
         public Builder revision(int number) {
             revision = number;
@@ -298,28 +293,10 @@ public abstract class Exercise implements Lab {
             return this;
         }
 
-        /**
-         * {@code /check} runs a scenario.
-         *
-         * @param jvms how many workers it runs at once; their JVMs are started ahead
-         * @deprecated use {@link #experiment}, or {@link #program(int, Claim...)} with {@link #script}
-         */
-        @Deprecated
-        public Builder trial(int jvms, Step<Trial> scenario) {
+        private Builder trial(int jvms, Step<Trial> scenario) {
             workers = jvms;
             procedure = (lab, bench) -> Trial.run(lab, bench, scenario);
             return this;
-        }
-
-        /**
-         * {@code /check} runs these searches in order, until a case fails.
-         *
-         * @param jvms the most workers in one case
-         * @deprecated use {@link #program(int, Claim...)} with {@link #searches}
-         */
-        @Deprecated
-        public Builder search(int jvms, Search... searches) {
-            return trial(jvms, trial -> trial.search(searches));
         }
     }
 

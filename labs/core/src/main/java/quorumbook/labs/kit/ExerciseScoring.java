@@ -34,7 +34,6 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
         int begin = bench.history().events().size();
         Trial trial = new Trial(lab, bench);
         trial.note(BEGUN, true);
-        trial.note(ScoringVerdicts.REVISION, (long) credit.earlierRevisions.size());
         Optional<History> withSecondTrial = Optional.empty();
         OpenClaims claims = new OpenClaims(trial, credit, failedReport, program.searches);
         ScoringSearches searches = new ScoringSearches(trial, claims, failedReport);
@@ -70,10 +69,7 @@ record ExerciseScoring(Lab lab, ProgramTrial program, PartialCredit credit) impl
 
     @Override
     public List<Report.Judged> judge(Report failedReport, History wholeHistory) {
-        int revision = ScoringVerdicts.REVISION.in(wholeHistory).orElse(0L).intValue();
-        PartialCredit creditOfRevision =
-                revision < credit.earlierRevisions.size() ? credit.earlierRevisions.get(revision) : credit;
-        return new ScoringVerdicts(lab, creditOfRevision, program.claims, failedReport, wholeHistory).all();
+        return new ScoringVerdicts(lab, credit, program.claims, failedReport, wholeHistory).all();
     }
 
     @Override

@@ -43,9 +43,6 @@ public final class PartialCredit {
     final Set<String> finishedByLastStep = new HashSet<>();
     LastStep lastStep = bench -> false;
 
-    /** The declarations before each call of {@link #revised}, oldest first. */
-    final List<PartialCredit> earlierRevisions = new ArrayList<>();
-
     record RequiredWork(String reasonIfMissing, Predicate<Evidence> isDone) {}
 
     /** The check earns its share only if at least one check in {@code anyOf} passes. */
@@ -204,22 +201,6 @@ public final class PartialCredit {
     public PartialCredit lastStep(LastStep step, String... checks) {
         lastStep = step;
         finishedByLastStep.addAll(List.of(checks));
-        return this;
-    }
-
-    /**
-     * Begins a new revision of these declarations. Later declarations do not apply to scoring runs that were stored under an earlier
-     * revision, so their receipts keep their verdicts. Changes to shares and parts need no new revision, because each result stores those.
-     */
-    public PartialCredit revised() {
-        PartialCredit before = new PartialCredit();
-        before.independentChecks.addAll(independentChecks);
-        before.substituteJudges.putAll(substituteJudges);
-        before.conditions.addAll(conditions);
-        before.basicWorkClaims.addAll(basicWorkClaims);
-        before.work.putAll(work);
-        predictions.forEach((check, results) -> before.predictions.put(check, List.copyOf(results)));
-        earlierRevisions.add(before);
         return this;
     }
 

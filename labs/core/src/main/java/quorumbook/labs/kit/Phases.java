@@ -13,7 +13,6 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.worker.Timeouts;
-import quorumbook.labs.worker.WorkerExpectations;
 
 /** Finds a phase (a named section) in a trial's history, and judges the failures that any phase can have, such as a timeout. */
 final class Phases {
@@ -26,6 +25,9 @@ final class Phases {
     };
 
     private static final int MAX_ARGUMENT_LENGTH = 110;
+
+    /** What a stored history expects of a call that must not return. */
+    private static final String BLOCKED = "still waiting";
 
     /** Maps templates that occur in stored histories to their current wording. */
     private static final Map<String, String> REWORDED = Map.of(
@@ -117,7 +119,7 @@ final class Phases {
 
     /** The message template for a failed wait. For a call that should return, it omits an unnumbered worker, which is the only one. */
     private static String template(Event.Awaited wait) {
-        if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(WorkerExpectations.BLOCKED)) {
+        if (!wait.subject().matches("\\w+\\(…\\)") || wait.expected().equals(BLOCKED)) {
             return "when {0}, {1} in {2} is {3}";
         }
         return wait.worker().matches(".*\\d") ? "when {0}, {1} on {2} returns {3}" : "when {0}, {1} returns {3}";

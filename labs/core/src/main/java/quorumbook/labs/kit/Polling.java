@@ -1,17 +1,9 @@
 package quorumbook.labs.kit;
 
-import static quorumbook.labs.kit.Verdicts.pass;
-
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import quorumbook.labs.Patience;
-import quorumbook.labs.Verdict;
-import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.search.inject.Convergence;
 import quorumbook.labs.worker.Timeouts;
 
@@ -26,70 +18,7 @@ public final class Polling {
     /** The quiet period for a search, which can do other work meanwhile. It is long enough to detect polling every five seconds. */
     public static final Duration LONG_SILENCE = Duration.ofMillis(5500);
 
-    /** The number of requests that came although nothing changed. */
-    public static final Note<Long> REQUESTS = Note.number("requests-in-silence");
-
-    /** The limit on the wait for a quiet period, in periods. A request restarts the period, because the program may have work left. */
-    private static final int MAX_QUIET_PERIODS = 6;
-
-    /**
-     * The result of waiting for a quiet period.
-     *
-     * @param before the number of requests when the period began
-     * @param during the number of requests that were sent although nothing changed
-     */
-    public record Result(long before, long during, Waited waited) {
-        public boolean isPolling() {
-            return during > 0 && waited.doubt().isEmpty();
-        }
-
-        public void record(Trial trial) {
-            trial.note(REQUESTS, during, Optional.of(waited));
-        }
-    }
-
     private Polling() {}
-
-    /** Waits until the link has carried no request for {@code silence}. Stops after six times that long, or once {@code giveUp} is true. */
-    public static Result listen(Trial trial, ClientLink link, Duration silence, BooleanSupplier giveUp)
-            throws InterruptedException {
-        Patience overallWait = trial.bench().patience();
-        long first = link.requests();
-        long end = System.nanoTime() + silence.multipliedBy(MAX_QUIET_PERIODS).toNanos();
-        do {
-            long from = link.requests();
-            Waited quiet = trial.bench().patience().quiet(silence, () -> link.requests() != from);
-            if (link.requests() == from) {
-                return new Result(from, 0, quiet);
-            }
-            overallWait.goesOn();
-        } while (System.nanoTime() < end && !giveUp.getAsBoolean());
-        return new Result(first, link.requests() - first, overallWait.waited());
-    }
-
-    /**
-     * Waits for a quiet period of the worker, and records the result for {@link #isAbsent}.
-     *
-     * @deprecated use {@link #expectNone(Case, Worker)}
-     */
-    @Deprecated
-    public static void listen(Trial trial, Worker worker) throws InterruptedException {
-        listen(trial, worker.link(), SILENCE, () -> false).record(trial);
-    }
-
-    /**
-     * Judges what {@link #listen(Trial, Worker)} has recorded: no request came in 1.5 s.
-     *
-     * @deprecated use {@link #expectNone(Case, Worker)}
-     */
-    @Deprecated
-    public static Verdict isAbsent(Evidence evidence) {
-        return evidence.get(REQUESTS) > 0
-                ? evidence.expected("no requests while nothing changes")
-                        .at(REQUESTS)
-                        .actual("your program keeps sending requests; wait for a watch instead")
-                : evidence.unlessStarved(REQUESTS, pass("no requests while nothing changed"));
-    }
 
     /**
      * Fails the case unless the worker has set a watch, and then sends no request for {@link #LONG_SILENCE}, which is 5.5 s.

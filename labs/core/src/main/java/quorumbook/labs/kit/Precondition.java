@@ -24,7 +24,6 @@ public interface Precondition {
      * Requires that the learner has answered these questions, because the experiment would reveal the answers. A grader's scoring run does
      * not require this.
      */
-    @SuppressWarnings("deprecation") // This method is the replacement for the deprecated Trial.isAnswered.
     static Precondition answered(Question<?>... questions) {
         return trial ->
                 trial.isAnswered(questions) || ScoringRun.isIn(trial.bench().history());

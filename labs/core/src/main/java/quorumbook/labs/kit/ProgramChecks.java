@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import quorumbook.labs.Check;
 
 /** Derives the checks of a program exercise from its claims and searches, and rejects a definition in which they do not match. */
-@SuppressWarnings("deprecation") // Claims are implemented with the deprecated judges.
 final class ProgramChecks {
     private ProgramChecks() {}
 
@@ -37,7 +36,7 @@ final class ProgramChecks {
             throw mistake("Only a program has an extended check. Call program(…), or remove extended(…).");
         }
         for (Search search : searches) {
-            if (!search.claim.equals(Optional.of(Claim.EXTENDED))) {
+            if (!search.claim.equals(Claim.EXTENDED)) {
                 throw mistake("The search \"%s\" is in extended(…). Create it with Claim.EXTENDED.holdsWhen(…)."
                         .formatted(search.phase()));
             }
@@ -59,13 +58,10 @@ final class ProgramChecks {
 
     /** Throws unless the search's claims are listed. If no check judged a search, a program that fails the search could still pass. */
     private static void requireJudged(Search search, List<Claim> claims) {
-        Claim proved = search.claim.orElseThrow(() -> mistake(
-                "The search \"%s\" proves no claim. Create it with Claim.holdsWhen(…).".formatted(search.phase())));
-        if (proved.equals(Claim.EXTENDED)) {
+        if (search.claim.equals(Claim.EXTENDED)) {
             throw mistake("The search \"%s\" proves Claim.EXTENDED. Move it to extended(…).".formatted(search.phase()));
         }
-        for (Claim claim :
-                Stream.concat(Stream.of(proved), search.alsoTested.stream()).toList()) {
+        for (Claim claim : search.claims().toList()) {
             if (!claims.contains(claim)) {
                 throw mistake("The search \"%s\" names the claim %s. Add it to program(…)."
                         .formatted(search.phase(), claim.id()));
@@ -122,9 +118,7 @@ final class ProgramChecks {
 
     private static Judge judgeByAll(Claim claim, List<Search> searches) {
         Optional<Judge> searchJudge = Stream.concat(
-                        phases(searches, search -> search.claim.equals(Optional.of(claim)))
-                                .map(Checks::completes)
-                                .stream(),
+                        phases(searches, search -> search.claim.equals(claim)).map(Checks::completes).stream(),
                         phases(searches, search -> search.alsoTested.contains(claim)).map(Checks::testedIn).stream())
                 .reduce(Judge::and);
         return claim.judge()

@@ -1,14 +1,11 @@
 package quorumbook.labs.kit;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import quorumbook.labs.Check;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 
-/** Marks a history with its exercise's revision, and finds the judges of that revision. */
+/** Marks a history with its exercise's revision, and reads that mark. */
 final class Revisions {
     private Revisions() {}
 
@@ -30,14 +27,5 @@ final class Revisions {
         return new History(
                 history.given(),
                 Stream.concat(history.events().stream(), Stream.of(note)).toList());
-    }
-
-    static List<Check> checksFor(History history, List<Check> checks, List<Map<String, Judge>> earlierJudges) {
-        int index = of(history) - 1;
-        Map<String, Judge> judges = index >= 0 && index < earlierJudges.size() ? earlierJudges.get(index) : Map.of();
-        Evidence evidence = Evidence.of(history);
-        return checks.stream()
-                .map(check -> TrialChecks.adaptedToTrial(check, evidence, judges))
-                .toList();
     }
 }

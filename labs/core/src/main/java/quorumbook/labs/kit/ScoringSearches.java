@@ -87,9 +87,8 @@ final class ScoringSearches {
 
     /** The claim's own searches or, if it has none, the searches that also test it. */
     private List<Search> searchesOf(Claim claim) {
-        List<Search> ownSearches = searches.stream()
-                .filter(search -> search.claim.equals(Optional.of(claim)))
-                .toList();
+        List<Search> ownSearches =
+                searches.stream().filter(search -> search.claim.equals(claim)).toList();
         return ownSearches.isEmpty()
                 ? searches.stream()
                         .filter(search -> search.alsoTested.contains(claim))
@@ -135,7 +134,7 @@ final class ScoringSearches {
     }
 
     private static String blamedClaim(Search search, CaseResult result) {
-        return result.check().orElseGet(() -> search.claim.orElseThrow().id());
+        return result.check().orElseGet(search.claim::id);
     }
 
     private void rememberException(Event failure) {
@@ -165,7 +164,7 @@ final class ScoringSearches {
 
     private void recordMissingMethod(Search search, NotRunnableException missing) {
         casesPassed.put(search, 0L);
-        String claim = search.claim.orElseThrow().id();
+        String claim = search.claim.id();
         if (claims.isOpen(claim)) {
             claims.fail(claim);
             trial.note(ScoringVerdicts.SECTION, List.of(claim));

@@ -28,9 +28,6 @@ final class ScoringVerdicts {
 
     static final Note<Long> CASES_PASSED = Note.number("cases passed");
 
-    /** The number of {@linkplain PartialCredit#revised revisions} of the exercise's partial credit. Absent in histories up to 1.7.0. */
-    static final Note<Long> REVISION = Note.number("revision of the partial credit");
-
     static final Note<Boolean> NO_REQUEST = Note.flag("the program sent no request");
 
     private final Lab lab;

@@ -1,7 +1,6 @@
 package quorumbook.labs.kit;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.search.run.SearchSpec;
 import quorumbook.labs.search.run.Strategy;
@@ -57,7 +56,7 @@ public final class Search {
 
     final SearchSpec spec;
     final List<Scenario> scenarios;
-    final Optional<Claim> claim;
+    final Claim claim;
     final List<Claim> alsoTested;
     final boolean mayBeAbsent;
 
@@ -68,11 +67,7 @@ public final class Search {
     }
 
     private Search(
-            SearchSpec spec,
-            List<Scenario> scenarios,
-            Optional<Claim> claim,
-            List<Claim> alsoTested,
-            boolean mayBeAbsent) {
+            SearchSpec spec, List<Scenario> scenarios, Claim claim, List<Claim> alsoTested, boolean mayBeAbsent) {
         this.spec = spec;
         this.scenarios = scenarios;
         this.claim = claim;
@@ -81,21 +76,14 @@ public final class Search {
         requirePositive(scenarios.size());
     }
 
-    /**
-     * A search that a check names by its phase.
-     *
-     * @param phase completes "when …" in messages
-     * @deprecated use {@link Claim#holdsWhen}
-     */
-    @Deprecated
-    public static Search when(String phase, Scenario... scenarios) {
+    static Search systematic(Claim claim, String phase, Scenario... scenarios) {
         SearchSpec spec = new SearchSpec(phase, new Strategy.Systematic(scenarios.length, DEFAULT_BUDGET));
-        return new Search(spec, List.of(scenarios), Optional.empty(), List.of(), false);
+        return new Search(spec, List.of(scenarios), claim, List.of(), false);
     }
 
-    static Search ofWalks(String phase, Walk.Scenario scenario) {
+    static Search ofWalks(Claim claim, String phase, Walk.Scenario scenario) {
         SearchSpec spec = new SearchSpec(phase, new Strategy.Walks(DEFAULT_WALKS, List.of()));
-        return new Search(spec, List.of(Walk.asCase(scenario)), Optional.empty(), List.of(), true);
+        return new Search(spec, List.of(Walk.asCase(scenario)), claim, List.of(), true);
     }
 
     /** Also runs the random walks with these numbers, such as a failing walk that {@code prove --walks} has found. */
@@ -110,15 +98,11 @@ public final class Search {
     }
 
     /**
-     * Marks a search that is added to an exercise with stored results. If a trial has not reached the search, its claims are judged by
-     * their other searches, so stored receipts keep their verdicts. Walks always behave like this.
+     * Marks a search that is added to an exercise with recordings or stored results. If a trial has not reached the search, its claims are
+     * judged by their other searches, so those histories keep their verdicts. Walks always behave like this.
      */
     public Search addedLater() {
         return new Search(spec, scenarios, claim, alsoTested, true);
-    }
-
-    Search proving(Claim proved) {
-        return new Search(spec, scenarios, Optional.of(proved), alsoTested, mayBeAbsent);
     }
 
     /** Declares further claims that the scenarios can {@link Case#charge(Claim, Trial.Action) fail}. They need this search to pass. */
@@ -164,7 +148,7 @@ public final class Search {
     }
 
     Stream<Claim> claims() {
-        return Stream.concat(claim.stream(), alsoTested.stream());
+        return Stream.concat(Stream.of(claim), alsoTested.stream());
     }
 
     /**
@@ -173,8 +157,7 @@ public final class Search {
      */
     Search blamingItsClaim() {
         List<Scenario> blamingScenarios = scenarios.stream()
-                .map(scenario -> claim.<Scenario>map(proved -> run -> run.charge(proved, () -> scenario.run(run)))
-                        .orElse(scenario))
+                .<Scenario>map(scenario -> run -> run.charge(claim, () -> scenario.run(run)))
                 .toList();
         return new Search(spec, blamingScenarios, claim, alsoTested, mayBeAbsent);
     }

@@ -95,7 +95,8 @@ final class SearchHistory implements SearchLog {
             trial.bench().note(new Event.Phase(result.began(), phase(failure.search())));
             // A retried case runs before the earlier searches, so its check would be skipped unless the failure names
             // that check.
-            check = check.or(() -> searches.get(failure.search()).claim.map(Claim::id));
+            check = check.or(
+                    () -> Optional.of(searches.get(failure.search()).claim.id()));
         }
         result.notes().forEach(note -> trial.bench().note(note.apply(result.began())));
         failureEvents(result).forEach(trial.bench()::note);

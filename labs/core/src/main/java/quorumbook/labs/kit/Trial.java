@@ -38,7 +38,6 @@ import quorumbook.labs.history.Waited;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.worker.DedicatedBackend;
-import quorumbook.labs.worker.Race;
 import quorumbook.labs.worker.RequestRecorder;
 import quorumbook.labs.worker.ScenarioContext;
 import quorumbook.labs.worker.TrialOutput;
@@ -270,9 +269,7 @@ public sealed class Trial permits Case {
         return passes(Stream.of(checks).map(Check::id).toArray(String[]::new));
     }
 
-    /** @deprecated use {@link #holds(Claim...)} or {@link #holds(Check...)} */
-    @Deprecated
-    public boolean passes(String... checks) {
+    private boolean passes(String... checks) {
         History history = bench().history();
         return lab.checks().stream()
                         .filter(check -> List.of(checks).contains(check.id()))
@@ -281,13 +278,7 @@ public sealed class Trial permits Case {
                 == checks.length;
     }
 
-    /**
-     * Whether each question has a valid answer. A long experiment can be skipped until then.
-     *
-     * @deprecated use {@link Precondition#answered}
-     */
-    @Deprecated
-    public boolean isAnswered(Question<?>... questions) {
+    boolean isAnswered(Question<?>... questions) {
         History history = bench().history();
         return Stream.of(questions).allMatch(question -> hasReadableAnswer(lab, history, question.id()));
     }
@@ -381,23 +372,5 @@ public sealed class Trial permits Case {
     /** Injects the fault, runs the action and heals the fault. Returns false if a fault on a worker's proxy affected no request. */
     public boolean during(Fault fault, Action action) throws Exception {
         return context.during(fault, action::run);
-    }
-
-    /**
-     * Makes one call in each worker so that the calls collide. Their reads of {@code path} and below advance in lockstep, so all workers
-     * have read before any worker writes. The lockstep ends if a worker waits for something else, such as a lock.
-     *
-     * <p>Retries are in lockstep too, and a program that does not read is not held up. This returns when all calls have ended, and
-     * {@link Evidence#results} has their results.
-     *
-     * @deprecated use {@link Case#interleave}
-     */
-    @Deprecated
-    public void race(List<Worker> racers, String path, Function<Worker, Call> call)
-            throws NotRunnableException, InterruptedException {
-        Race.run(
-                racers.stream().map(Worker::driver).toList(),
-                path,
-                index -> call.apply(racers.get(index)).invocation());
     }
 }

@@ -1,16 +1,12 @@
 package quorumbook.labs.kit;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import quorumbook.labs.Check;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 
-/**
- * Adapts an exercise's checks to the trial that they judge: to the exercise's revision at that time, to an error in the trial's scenario,
- * and to a failure that the trial attributed to one check.
- */
+/** Adapts an exercise's checks to an error in the trial's scenario, and to a failure that the trial attributed to one check. */
 final class TrialChecks {
     private TrialChecks() {}
 
@@ -25,13 +21,7 @@ final class TrialChecks {
         };
     }
 
-    /** @param earlierJudges the judges of the revision that recorded the trial, by check id; empty for the current revision */
-    static Check adaptedToTrial(Check check, Evidence evidence, Map<String, Judge> earlierJudges) {
-        Judge earlier = earlierJudges.get(check.id());
-        if (earlier != null) {
-            // Drop the headlines, because they describe the failures of the current judge, not of the earlier judge.
-            return new Check(check.id(), check.claim(), check.kind(), check.needs(), judge(check.id(), earlier));
-        }
+    static Check adaptedToTrial(Check check, Evidence evidence) {
         // A failure that was attributed to this check ended the trial, perhaps before the check's prerequisite could
         // pass.
         return Phases.isBlamed(evidence, check.id()) ? withoutPrerequisite(check) : check;

@@ -47,7 +47,7 @@ final class TrialSearches implements AutoCloseable {
      */
     static void runForScript(Trial trial, List<Search> searches) throws Exception {
         try (TrialSearches own = new TrialSearches(trial)) {
-            own.run(searches, search -> search == 0 && searches.get(0).claim.isPresent());
+            own.run(searches, search -> search == 0);
         }
     }
 

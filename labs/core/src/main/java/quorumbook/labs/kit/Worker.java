@@ -12,7 +12,6 @@ import quorumbook.labs.Patience;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.output.ClientSettings;
@@ -87,16 +86,6 @@ public final class Worker implements AutoCloseable {
     /** The proxy between this worker and that server. */
     public ClientLink link(NodeId server) {
         return proxy.links().to(server);
-    }
-
-    /**
-     * From now on runs the action whenever the server has answered such a request, before the program gets the answer.
-     *
-     * @deprecated use {@link Case#disturbAlways} with {@link Disturbance#change}
-     */
-    @Deprecated
-    public void beforeReply(RequestKind kind, String path, Trial.Action action) {
-        proxy.beforeReply(kind, path, action::run);
     }
 
     /** Passes the program's {@code report} calls to the handler instead of recording them. The program waits until the handler returns. */
@@ -186,27 +175,6 @@ public final class Worker implements AutoCloseable {
         expectations.awaitEqual(subject, () -> expected, actual, REACTION_TIMEOUT);
     }
 
-    /**
-     * Requires that the current call is still running when the program has sent its requests and is waiting. This is tested 0.6 s after the
-     * first request.
-     *
-     * @deprecated after {@link Case#settle}, use {@link Case#expect} to require that {@link #end} is empty
-     */
-    @Deprecated
-    public void expectBlocked() throws InterruptedException {
-        expectations.expectBlocked();
-    }
-
-    /**
-     * Waits until the program has a watch on that znode. After a timeout the trial ends and its phase fails.
-     *
-     * @deprecated use {@link Polling#expectWatch}, or {@link Case#await} on {@link #watches} for one znode
-     */
-    @Deprecated
-    public void awaitWatch(String path) throws InterruptedException {
-        expectations.awaitWatch(path);
-    }
-
     /** The znodes on which the program has set a watch that has not fired yet, as its proxy saw them. */
     public SortedSet<String> watches() {
         return proxy.watches();
@@ -249,27 +217,12 @@ public final class Worker implements AutoCloseable {
         return end().filter(Program.End.JvmGone.class::isInstance).isPresent();
     }
 
-    public boolean failedOnItsConnection() {
-        return driver.failedOnItsConnection();
-    }
-
     /**
      * Waits until the last {@code report(what, …)} has that value. After {@link #REACTION_TIMEOUT} the trial ends and its phase
      * fails.
      */
     public void awaitReport(String what, Object expected) throws InterruptedException {
         expectations.awaitReportOf(what, () -> expected);
-    }
-
-    /**
-     * Puts a change between two requests of the program. After {@code trigger}, which must not wait for this worker, the reply to the
-     * worker's next matching request is held until {@code change} has run. Without such a request, the change is made anyway.
-     *
-     * @deprecated use {@link Case#disturb} with {@link Disturbance#change}
-     */
-    @Deprecated
-    public void interleave(RequestKind kind, String path, Trial.Action trigger, Trial.Action change) throws Exception {
-        proxy.interleave(kind, path, trigger::run, change::run);
     }
 
     /** Cuts this worker off from zk1, waits until its client has noticed that, and runs the action during the outage. */

@@ -282,30 +282,6 @@ public final class WorkerGroup {
         return state().members().stream().map(GroupStatus.Member::id).sorted().toList();
     }
 
-    /** Adds the assignment, the committed offsets and the lag to the timeline. */
-    public GroupStatus record() throws ExecutionException, InterruptedException, TimeoutException {
-        GroupStatus status = state();
-        List<List<Integer>> assignment =
-                status.members().stream().map(GroupStatus.Member::numbers).toList();
-        List<Long> lag = status.partitions().stream()
-                .flatMap(progress -> progress.lag().stream().boxed())
-                .toList();
-        trial.note(
-                STATE.of(id),
-                Message.of(
-                        "{0}, {1} protocol; partitions of each member: {2}; lag of each committed offset: {3}",
-                        status.state(), status.protocol(), assignment, lag));
-        for (GroupStatus.Progress progress : status.partitions()) {
-            progress.committed()
-                    .ifPresent(offset -> trial.record(at -> new Event.OffsetSeen(
-                            at,
-                            Message.of("group {0}", id),
-                            progress.partition().toString(),
-                            offset)));
-        }
-        return status;
-    }
-
     /** Kills the JVM and removes its members from the group, so that the trial need not wait for their session timeout. */
     public void crash(Worker worker, Predicate<GroupStatus.Member> isOfThatWorker) throws Exception {
         members.remove(worker);

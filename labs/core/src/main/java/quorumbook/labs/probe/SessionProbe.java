@@ -33,13 +33,6 @@ public final class SessionProbe {
         return Watches.of(ask(cluster, "wchp"));
     }
 
-    /** The number of child watches on zk1. A server does not report the paths of child watches. */
-    public static long childWatches(Cluster cluster, Watches dataWatches) {
-        return dataWatches
-                .onChildren(ask(cluster, "mntr"))
-                .orElseThrow(() -> new ClusterException("The server's answer to mntr lacks the number of watches."));
-    }
-
     /** The integer metric with that name from zk1's reply to {@code mntr}. */
     public static long metric(Cluster cluster, String name) {
         return Pattern.compile("(?m)^" + Pattern.quote(name) + "\\s+(\\d+)")

@@ -28,7 +28,6 @@ public final class WorkerDriver implements AutoCloseable {
     private final AtomicBoolean outputCollected = new AtomicBoolean();
     private final AtomicInteger callCount = new AtomicInteger();
     private volatile boolean closing;
-    private volatile long requestsBeforeCall;
 
     private Optional<Reach> directAddresses = Optional.empty();
     private volatile Invocation call = Invocation.NOTHING;
@@ -57,10 +56,6 @@ public final class WorkerDriver implements AutoCloseable {
     /** Empty before the first call, and when the worker is closed. */
     public Optional<Program> program() {
         return program;
-    }
-
-    Invocation currentCall() {
-        return call;
     }
 
     public String name() {
@@ -93,7 +88,6 @@ public final class WorkerDriver implements AutoCloseable {
         callCount.incrementAndGet();
         call = next;
         context.output().callStarted(name, next);
-        requestsBeforeCall = directAddresses.isEmpty() ? requestCount() : 0;
         if (program.isPresent()) {
             program.get().call(next.java());
         } else {
@@ -175,7 +169,7 @@ public final class WorkerDriver implements AutoCloseable {
         return end().filter(end -> !(end instanceof Program.End.Returned));
     }
 
-    public boolean failedOnItsConnection() {
+    private boolean failedOnItsConnection() {
         return failure()
                 .filter(end -> CallEvents.namesConnectionError(end.words()))
                 .isPresent();
@@ -183,10 +177,6 @@ public final class WorkerDriver implements AutoCloseable {
 
     public long requestCount() {
         return proxy.links().requests();
-    }
-
-    boolean hasSentRequestsInCall() {
-        return requestCount() > requestsBeforeCall;
     }
 
     /** See {@link Program#failReport}. */

@@ -15,8 +15,6 @@ import quorumbook.labs.text.Texts;
 
 /** Compares a worker's actual behaviour with the expected behaviour, records the result, and ends the trial if they differ. */
 public final class WorkerExpectations {
-    public static final String BLOCKED = "still waiting";
-
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
     private final ScenarioContext context;
@@ -72,33 +70,6 @@ public final class WorkerExpectations {
                     : new ClusterException(Texts.of("The lab could not read the cluster: {0}", cause), cause);
         }
         return observation.value();
-    }
-
-    public void expectBlocked() throws InterruptedException {
-        context.bench()
-                .patience()
-                .holds(
-                        Timeouts.REACTION,
-                        () -> worker.hasSentRequestsInCall() || worker.end().isPresent());
-        context.bench()
-                .patience()
-                .staysQuiet(Timeouts.MOMENT.multipliedBy(2), () -> worker.end().isPresent());
-        if (worker.end().isPresent()) {
-            worker.awaitReturn();
-        }
-        compare(
-                worker.currentCall().method() + "(…)",
-                BLOCKED,
-                worker.end().isPresent() ? "it has returned" : BLOCKED,
-                Optional.empty());
-    }
-
-    public void awaitWatch(String path) throws InterruptedException {
-        awaitEqual(
-                Texts.of("a watch on {0}", path),
-                () -> "set",
-                () -> worker.proxy().watches().contains(path) ? "set" : "no such watch is set",
-                worker.requestCount() == 0 ? Timeouts.CALL : Timeouts.REACTION);
     }
 
     public void awaitReportOf(String what, Callable<?> expected) throws InterruptedException {

@@ -3,7 +3,6 @@ package quorumbook.labs.worker;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
@@ -11,11 +10,7 @@ import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.Handshake;
 import quorumbook.labs.fault.Interceptor;
-import quorumbook.labs.fault.RequestKind;
-import quorumbook.labs.history.Event;
-import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.probe.SessionProbe;
-import quorumbook.labs.program.Halt;
 import quorumbook.labs.text.Texts;
 
 /** The proxies between one worker and the servers, and the faults that they can inject. The proxies open on first use. */
@@ -44,38 +39,8 @@ public final class WorkerProxy {
         return links.get();
     }
 
-    public void beforeReply(RequestKind kind, String path, LabAction action) {
-        link().meanwhile(kind, path, () -> {
-            try {
-                action.run();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (Exception e) {
-                Unexpected.log("A change between two requests failed.", e);
-                context.record(at ->
-                        new Event.Unproved(at, Texts.of("a change between two requests of {0}", name), e.toString()));
-            }
-        });
-    }
-
     public SortedSet<String> watches() {
         return watches.paths();
-    }
-
-    public void interleave(RequestKind kind, String path, LabAction trigger, LabAction change) throws Exception {
-        Halt gate = new Halt();
-        AtomicBoolean reached = new AtomicBoolean();
-        beforeReply(kind, path, () -> {
-            reached.set(true);
-            gate.standStill();
-        });
-        try {
-            trigger.run();
-            context.bench().patience().quiet(Timeouts.SILENCE, reached::get);
-            change.run();
-        } finally {
-            gate.goOn();
-        }
     }
 
     public void cutOff(LabAction action) throws Exception {

@@ -46,11 +46,6 @@ public final class Background implements AutoCloseable {
         }
     }
 
-    /** The number of steps that have completed. */
-    public int done() {
-        return completedSteps.get();
-    }
-
     /** Waits until {@code steps} further steps have completed. Returns false if the timeout passes or the thread ends first. */
     public boolean awaitMore(int steps, Duration timeout) throws InterruptedException {
         int wanted = completedSteps.get() + steps;

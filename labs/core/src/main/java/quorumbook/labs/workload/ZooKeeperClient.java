@@ -18,7 +18,7 @@ import quorumbook.labs.history.Recorder;
 import quorumbook.labs.history.Request;
 import quorumbook.labs.text.Texts;
 
-/** A ZooKeeper client that records each operation and its outcome. Its methods block, and return an error as an outcome. */
+/** A ZooKeeper client that records each {@link #create} and its outcome. That method blocks, and returns an error as an outcome. */
 public final class ZooKeeperClient implements AutoCloseable {
     private final String name;
     private final ZooKeeper client;
@@ -62,40 +62,12 @@ public final class ZooKeeperClient implements AutoCloseable {
         return client;
     }
 
-    public Outcome create(String path, String data) throws InterruptedException {
-        return create(path, data, CreateMode.PERSISTENT);
-    }
-
     /** Creates a znode with an open ACL. A successful outcome has the created path and the zxid of the creation. */
     public Outcome create(String path, String data, CreateMode mode) throws InterruptedException {
         return callAndRecord(Request.create(path, data), () -> {
             Stat stat = new Stat();
             String created = client.create(path, data.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, mode, stat);
             return new Outcome.Ok(Optional.of(created), Optional.of(Position.zxid(stat.getCzxid())));
-        });
-    }
-
-    /** Sets the znode's data, regardless of its version. */
-    public Outcome set(String path, String data) throws InterruptedException {
-        return callAndRecord(
-                Request.set(path, data),
-                () -> Outcome.ok(Position.zxid(
-                        client.setData(path, data.getBytes(UTF_8), -1).getMzxid())));
-    }
-
-    /** Deletes the znode, regardless of its version. */
-    public Outcome delete(String path) throws InterruptedException {
-        return callAndRecord(Request.delete(path), () -> {
-            client.delete(path, -1);
-            return Outcome.ok();
-        });
-    }
-
-    /** Reads the znode's data from the client's server, without a sync. A successful outcome has it as UTF-8 text ("" for null). */
-    public Outcome read(String path) throws InterruptedException {
-        return callAndRecord(Request.read(path), () -> {
-            byte[] data = client.getData(path, false, null);
-            return new Outcome.Ok(Optional.of(data == null ? "" : new String(data, UTF_8)), Optional.empty());
         });
     }
 

@@ -3,40 +3,29 @@ package quorumbook.labs.fault;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.MultiOperationRecord;
-import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import quorumbook.labs.await.Eventually;
 
 /** Frames of ZooKeeper's protocol, by hand. */
 class ConversationTest {
-    private static final int CREATE_2 = 15;
     private static final int GET_DATA = 4;
     private static final int SET_DATA = 5;
     private static final int PING = 11;
-    private static final int MULTI = 14;
     private static final int MULTI_READ = 22;
-    private static final int BAD_VERSION = -103;
     private static final byte[] CONNECT = new byte[45];
 
     private final FrameRules rules = new FrameRules();
@@ -46,19 +35,6 @@ class ConversationTest {
     void connect() throws IOException {
         conversation.request(CONNECT);
         conversation.reply(CONNECT);
-        rules.setTarget(RequestKind.CREATE, "", FrameRules.Effect.DROP_REPLY);
-    }
-
-    @Test
-    void losesTheReplyToTheNextRequestOfTheKindAndNoOther() throws IOException {
-        conversation.request(request(1, SET_DATA));
-        conversation.request(request(2, CREATE_2));
-        conversation.request(request(3, CREATE_2));
-
-        assertThat(conversation.reply(reply(1))).isPresent();
-        assertThat(conversation.reply(reply(2))).isEmpty();
-        assertThat(conversation.reply(reply(3))).isPresent();
-        assertThat(rules.losses()).containsExactly("the server answered request 2 with zxid 0x100000007 and error 0");
     }
 
     @Test
@@ -69,132 +45,6 @@ class ConversationTest {
 
         conversation.reply(new byte[2004]);
         assertThat(rules.traffic().longestPacket()).isEqualTo(2000);
-    }
-
-    @Test
-    void takesNoRequestThatWasRefusedForOneThatWasDone() throws IOException {
-        conversation.request(request(1, CREATE_2));
-        assertThat(conversation.reply(reply(1, BAD_VERSION))).isPresent();
-
-        conversation.request(request(2, CREATE_2));
-        assertThat(conversation.reply(reply(2))).isEmpty();
-    }
-
-    @Test
-    void takesNoTransactionThatFailedForOneThatWasDone() throws IOException {
-        MultiOperationRecord transaction = new MultiOperationRecord(List.of(Op.delete("/a", 7), Op.delete("/b", 7)));
-        conversation.request(record(1, MULTI, transaction));
-        assertThat(conversation.reply(
-                        multiReply(1, new OpResult.ErrorResult(0), new OpResult.ErrorResult(BAD_VERSION))))
-                .isPresent();
-
-        conversation.request(record(2, MULTI, transaction));
-        assertThat(conversation.reply(multiReply(2, new OpResult.DeleteResult(), new OpResult.DeleteResult())))
-                .isEmpty();
-    }
-
-    private static byte[] multiReply(int xid, OpResult... results) throws IOException {
-        MultiResponse response = new MultiResponse();
-        List.of(results).forEach(response::add);
-        ByteArrayOutputStream frame = new ByteArrayOutputStream();
-        frame.write(reply(xid));
-        response.serialize(BinaryOutputArchive.getArchive(frame), "");
-        return frame.toByteArray();
-    }
-
-    @Test
-    void losesNoReplyThatIsAboutAnotherPath() throws IOException {
-        rules.setTarget(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REPLY);
-        conversation.request(record(1, SET_DATA, new SetDataRequest("/visits", "/counter".getBytes(US_ASCII), -1)));
-        conversation.request(record(2, SET_DATA, new SetDataRequest("/counter", new byte[0], -1)));
-
-        assertThat(conversation.reply(reply(1))).isPresent();
-        assertThat(conversation.reply(reply(2))).isEmpty();
-    }
-
-    @Test
-    void knowsWhatATransactionChanges() throws IOException {
-        rules.setTarget(RequestKind.MULTI, "/counter", FrameRules.Effect.DROP_REPLY);
-        conversation.request(record(
-                1,
-                MULTI,
-                new MultiOperationRecord(
-                        List.of(Op.check("/counter", 7), Op.setData("/visits", "/counter".getBytes(US_ASCII), -1)))));
-        conversation.request(record(
-                2,
-                MULTI,
-                new MultiOperationRecord(List.of(Op.check("/visits", 7), Op.setData("/counter", new byte[0], -1)))));
-
-        assertThat(conversation.reply(reply(1))).isPresent();
-        assertThat(conversation.reply(reply(2))).isEmpty();
-    }
-
-    @Test
-    void losesARequestBeforeTheServerGetsIt() throws IOException {
-        rules.setTarget(RequestKind.CREATE, "", FrameRules.Effect.DROP_REQUEST);
-
-        assertThat(conversation.request(request(1, SET_DATA))).isPresent();
-        assertThat(conversation.request(request(2, CREATE_2))).isEmpty();
-        assertThat(conversation.request(request(3, CREATE_2))).isPresent();
-        assertThat(rules.losses()).containsExactly("request 2 never reached the server");
-    }
-
-    @Test
-    void takesNoNotificationForTheReply() throws IOException {
-        conversation.request(request(1, CREATE_2));
-
-        assertThat(conversation.reply(reply(-1))).isPresent();
-        assertThat(rules.losses()).isEmpty();
-    }
-
-    @Test
-    void losesNothingOnceTheLinkPassesAgain() throws IOException {
-        rules.clearFault();
-        conversation.request(request(1, CREATE_2));
-
-        assertThat(conversation.reply(reply(1))).isPresent();
-    }
-
-    @Test
-    void holdsFromTheReplyThatIsWantedOn() throws IOException {
-        rules.clearFault();
-        rules.setTarget(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
-        conversation.request(request(1, SET_DATA));
-        conversation.request(request(2, GET_DATA));
-
-        assertThat(conversation.reply(reply(1))).isPresent();
-        assertThat(rules.heldReply()).isEmpty();
-        assertThat(conversation.reply(reply(2))).isPresent();
-        assertThat(rules.heldReply()).contains("the server answered request 2 with zxid 0x100000007 and error 0");
-    }
-
-    @Test
-    void letsNothingPassBehindARequestUntilItsReplyIsHeld() throws Exception {
-        rules.clearFault();
-        rules.setTarget(RequestKind.GET_DATA, "", FrameRules.Effect.HOLD_REPLY);
-        conversation.request(request(1, GET_DATA));
-        AtomicBoolean heldBefore = new AtomicBoolean();
-        Thread next = new Thread(() -> {
-            try {
-                conversation.request(request(2, SET_DATA));
-                heldBefore.set(rules.heldReply().isPresent());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-        long begun = System.nanoTime();
-        next.start();
-        Eventually.holds(
-                Duration.ofMinutes(1),
-                () -> Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED)
-                        .contains(next.getState()));
-        conversation.reply(reply(1));
-        next.join();
-
-        assumeTrue(
-                Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 2,
-                "the machine stalled until the request stopped waiting");
-        assertThat(heldBefore).isTrue();
     }
 
     @Test
@@ -214,18 +64,7 @@ class ConversationTest {
     }
 
     @Test
-    void doesSomethingBetweenALossAndWhoeverAsked() throws IOException {
-        List<String> done = new ArrayList<>();
-        rules.setCallback(RequestKind.SET_DATA, "/counter", () -> done.add("done"));
-        rules.setTarget(RequestKind.SET_DATA, "/counter", FrameRules.Effect.DROP_REQUEST);
-
-        assertThat(conversation.request(record(1, SET_DATA, new SetDataRequest("/counter", new byte[0], -1))))
-                .isEmpty();
-        assertThat(done).hasSize(1);
-    }
-
-    @Test
-    void countsRequestsAndNotificationsButNoPings() throws IOException {
+    void countsRequestsButNoPings() throws IOException {
         conversation.request(request(-2, PING));
         conversation.request(request(1, GET_DATA));
         conversation.request(request(2, SET_DATA));
@@ -234,7 +73,6 @@ class ConversationTest {
 
         assertThat(rules.traffic().requests()).isEqualTo(2);
         assertThat(rules.traffic().requests(RequestKind.GET_DATA)).isEqualTo(1);
-        assertThat(rules.traffic().notifications()).isEqualTo(1);
     }
 
     @Test
@@ -249,10 +87,11 @@ class ConversationTest {
                 .array());
 
         Handshake last = rules.handshakes().get(1);
-        assertThat(last.isReturnTo(7)).isTrue();
+        assertThat(last.asked()).isEqualTo(7);
+        assertThat(last.granted()).isEqualTo(7);
         assertThat(last.timeout()).hasMillis(4000);
         assertThat(last.password()).hasSize(16).endsWith(5);
-        assertThat(rules.handshakes().get(0).isReturnTo(7)).isFalse();
+        assertThat(rules.handshakes().get(0).asked()).isZero();
     }
 
     @Test
@@ -326,15 +165,11 @@ class ConversationTest {
     }
 
     private static byte[] reply(int xid) {
-        return reply(xid, 0);
-    }
-
-    private static byte[] reply(int xid, int error) {
         return ByteBuffer.allocate(20)
                 .putInt(16)
                 .putInt(xid)
                 .putLong(0x100000007L)
-                .putInt(error)
+                .putInt(0)
                 .array();
     }
 }

@@ -9,7 +9,6 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class MessageTest {
 
     @Test
@@ -36,8 +35,7 @@ class MessageTest {
                         TreeChecks.exactly(List.of("/a")),
                         TreeChecks.values("/a", ""),
                         TreeChecks.updated("/a"),
-                        TreeChecks.allPersistent(),
-                        Polling::isAbsent))
+                        TreeChecks.allPersistent()))
                 .allMatch(judge -> judge.verdict(nothing) instanceof Verdict.Unknown);
     }
 }

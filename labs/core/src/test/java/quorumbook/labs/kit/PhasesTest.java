@@ -17,7 +17,6 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.history.Waited;
 
 /** What can go wrong in any phase of a trial is judged once, here, for all exercises. */
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class PhasesTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final Waited FAIR = new Waited(6_000, 5_000, 0, 2);

@@ -16,7 +16,6 @@ import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
 
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class ProgramChecksTest {
     private static final Instant AT = Instant.EPOCH;
     private static final Claim SELLS = Claim.of("sells", "buy sells a ticket").calling("buy()");
@@ -79,7 +78,6 @@ class ProgramChecksTest {
     void refusesASearchThatNoCheckWouldJudge() {
         assertRefused(List.of(SELLS), List.of(ALONE, RACE), "names the claim once");
         assertRefused(List.of(SELLS), List.of(ALONE.alsoTests(ONCE)), "names the claim once");
-        assertRefused(List.of(SELLS), List.of(ALONE, Search.when("it rains", run -> {})), "proves no claim");
     }
 
     @Test

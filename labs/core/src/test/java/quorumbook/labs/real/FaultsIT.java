@@ -1,22 +1,18 @@
 package quorumbook.labs.real;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static quorumbook.labs.fault.Faults.during;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,25 +30,21 @@ import quorumbook.labs.cluster.Proof;
 import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.fault.SetBack;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Invariant;
 import quorumbook.labs.history.Journal;
 import quorumbook.labs.history.Judgement;
+import quorumbook.labs.history.Operation;
+import quorumbook.labs.history.Operations;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.SteadyClock;
-import quorumbook.labs.history.Znode;
-import quorumbook.labs.history.invariant.NoAcknowledgedWriteLost;
-import quorumbook.labs.history.invariant.UnderFault;
-import quorumbook.labs.history.invariant.ZxidOnlyGrows;
 import quorumbook.labs.observe.FourLetterWords;
 import quorumbook.labs.workload.Background;
 import quorumbook.labs.workload.ZooKeeperClient;
 
 /** Every fault of the library on one real ensemble: it bites, it heals, it says so. */
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class FaultsIT {
     private static final Duration SESSION = Duration.ofSeconds(8);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -88,16 +80,20 @@ class FaultsIT {
     void aCrashUnderWritesLosesNothingThatWasAcknowledged() throws Exception {
         Fault crash = new Fault.Crash(ZK1);
         try (ZooKeeperClient client = ZooKeeperClient.open("writer", others(), SESSION, journal)) {
-            client.create("/crash", "");
-            try (Background writes = Background.repeat("crash", i -> client.create("/crash/" + i, "v" + i))) {
+            client.create("/crash", "", CreateMode.PERSISTENT);
+            try (Background writes =
+                    Background.repeat("crash", i -> client.create("/crash/" + i, "v" + i, CreateMode.PERSISTENT))) {
                 during(crash, cluster, journal, () -> writes.awaitMore(20, PATIENCE));
             }
-            see(client.zooKeeper(), "/crash");
+            List<Operation> acknowledged = Operations.of(journal.history()).where(Operation::isOk);
+            assertThat(acknowledged).hasSizeGreaterThan(10);
+            for (Operation write : acknowledged) {
+                assertThat(client.zooKeeper().exists(write.request().target(), false))
+                        .isNotNull();
+            }
         }
 
         assertProvedAndHealed("zk1 crashed", 1);
-        assertHolds(new UnderFault(crash.words(), 10, new NoAcknowledgedWriteLost("/crash", 20)));
-        assertHolds(new ZxidOnlyGrows(20));
     }
 
     @Test
@@ -140,7 +136,7 @@ class FaultsIT {
         cluster.start(ZK1);
         cluster.awaitReady(PATIENCE, Progress.silent());
         try (ZooKeeperClient client = ZooKeeperClient.open("writer", others(), SESSION, journal)) {
-            client.create("/set-back", "v");
+            client.create("/set-back", "v", CreateMode.PERSISTENT);
         }
 
         during(new SetBack(kept), cluster, journal, () -> cluster.condition(ZK1));
@@ -152,17 +148,8 @@ class FaultsIT {
         assertThat(proofs).extracting(Proof::verb).containsExactly("killed", "set back", "made to forget");
         try (ZooKeeperClient client =
                 ZooKeeperClient.open("reader", cluster.client(ZK1).toString(), SESSION, journal)) {
-            assertThat(Eventually.holds(PATIENCE, () -> client.read("/set-back") instanceof Outcome.Ok))
+            assertThat(Eventually.holds(PATIENCE, () -> exists(client, "/set-back")))
                     .isTrue();
-        }
-    }
-
-    @Test
-    void aZnodeWithoutDataIsReadAsEmptyText() throws Exception {
-        try (ZooKeeperClient client = ZooKeeperClient.open("reader", cluster.connectString(), SESSION, journal)) {
-            client.zooKeeper().create("/no-data", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-
-            assertThat(client.read("/no-data")).isEqualTo(new Outcome.Ok(Optional.of(""), Optional.empty()));
         }
     }
 
@@ -219,33 +206,14 @@ class FaultsIT {
     }
 
     @Test
-    void aLostReplyLeavesAZnodeOfWhichTheClientKnowsNothing() throws Exception {
-        ClientLink link = links.to(ZK1);
-        try (ZooKeeperClient client = ZooKeeperClient.open("a", link.endpoint().toString(), SESSION, journal)) {
-            Outcome outcome = during(
-                    new Fault.LostReply(link, RequestKind.CREATE),
-                    cluster,
-                    journal,
-                    () -> client.create("/lost-reply", "v"));
+    void holdingALinkThatNobodyUsesIsNoProof() {
+        try (ClientLinks unused = ClientLinks.to(cluster)) {
+            Fault fault = new Fault.ClientsHeld(unused.to(ZK1));
 
-            assertThat(outcome).isEqualTo(new Outcome.Unknown("ConnectionLoss"));
-            // What is asked while ZooKeeper's client clears up after a lost connection is lost with it.
-            assertThat(Eventually.holds(PATIENCE, () -> client.read("/lost-reply") instanceof Outcome.Ok))
-                    .isTrue();
-            assertThat(client.create("/lost-reply", "v")).isEqualTo(new Outcome.Failed("NodeExists"));
+            assertThatThrownBy(() -> during(fault, cluster, journal, () -> true))
+                    .isInstanceOf(ClusterException.class)
+                    .hasMessageContaining("no client asked it");
         }
-        assertThat(journal.history().last(Event.Healed.class).orElseThrow().proofs())
-                .singleElement()
-                .satisfies(proof -> assertThat(proof.evidence().get(0)).contains("and error 0; nobody was told"));
-    }
-
-    @Test
-    void aReplyThatNobodyWaitedForIsNoProof() {
-        Fault fault = new Fault.LostReply(links.to(ZK1), RequestKind.CREATE);
-
-        assertThatThrownBy(() -> during(fault, cluster, journal, () -> true))
-                .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("no client asked it");
 
         assertThat(journal.history().last(Event.Unproved.class)).isPresent();
         Invariant any = history -> new Judgement.Holds("all well");
@@ -266,11 +234,14 @@ class FaultsIT {
     void clientsAreCutOffAndComeBack() throws Exception {
         ClientLink link = links.to(ZK1);
         try (ZooKeeperClient client = ZooKeeperClient.open("a", link.endpoint().toString(), SESSION, journal)) {
-            Outcome meanwhile = during(new Fault.ClientsCut(link), cluster, journal, () -> client.create("/cut", "v"));
+            Outcome meanwhile = during(
+                    new Fault.ClientsCut(link),
+                    cluster,
+                    journal,
+                    () -> client.create("/cut", "v", CreateMode.PERSISTENT));
 
             assertThat(meanwhile).isEqualTo(new Outcome.Unknown("ConnectionLoss"));
-            assertThat(Eventually.holds(PATIENCE, () -> client.read("/") instanceof Outcome.Ok))
-                    .isTrue();
+            assertThat(Eventually.holds(PATIENCE, () -> exists(client, "/"))).isTrue();
         }
     }
 
@@ -297,7 +268,11 @@ class FaultsIT {
         Duration by = Duration.ofMillis(150);
         try (ZooKeeperClient client = ZooKeeperClient.open("a", link.endpoint().toString(), SESSION, journal)) {
             long begin = System.nanoTime();
-            during(new Fault.ClientsDelayed(link, by), cluster, journal, () -> client.read("/"));
+            during(
+                    new Fault.ClientsDelayed(link, by),
+                    cluster,
+                    journal,
+                    () -> client.zooKeeper().exists("/", false));
 
             assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(by.multipliedBy(2));
         }
@@ -337,22 +312,15 @@ class FaultsIT {
         });
     }
 
-    private void assertHolds(Invariant invariant) {
-        assertThat(invariant.judge(journal.history())).isInstanceOf(Judgement.Holds.class);
+    private static boolean exists(ZooKeeperClient client, String path) throws InterruptedException {
+        try {
+            return client.zooKeeper().exists(path, false) != null;
+        } catch (KeeperException notConnectedYet) {
+            return false;
+        }
     }
 
     private static String others() {
         return cluster.client(ZK2) + "," + cluster.client(NodeId.zk(3));
-    }
-
-    private void see(ZooKeeper client, String root) throws Exception {
-        Instant at = journal.note(now -> new Event.Noted(now, "looked at", root));
-        List<Znode> znodes = new ArrayList<>(List.of(new Znode(root, "", 0, 0, 0, 0, 0, 0, 0)));
-        for (String child : client.getChildren(root, false)) {
-            String path = root + "/" + child;
-            String data = new String(client.getData(path, false, null), UTF_8);
-            znodes.add(new Znode(path, data, 0, 0, 0, 0, 0, 0, 0));
-        }
-        journal.add(new Event.TreeSeen(at, root, znodes));
     }
 }

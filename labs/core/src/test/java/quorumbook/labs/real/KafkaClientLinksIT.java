@@ -24,7 +24,6 @@ import quorumbook.labs.cluster.KRaft;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLinks;
 import quorumbook.labs.fault.Fault;
-import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.Invariant;
@@ -33,11 +32,9 @@ import quorumbook.labs.history.Judgement;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.SteadyClock;
 import quorumbook.labs.history.invariant.NoAcknowledgedRecordLost;
-import quorumbook.labs.history.invariant.NoRecordTwice;
 import quorumbook.labs.workload.KafkaSender;
 
 /** Producers and consumers by way of links to a real broker, and what becomes of records when an answer is lost. */
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class KafkaClientLinksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final NodeId BROKER = NodeId.kafka(1);
@@ -80,47 +77,6 @@ class KafkaClientLinksIT {
         read("stays");
 
         assertHolds(new NoAcknowledgedRecordLost("stays", 1));
-    }
-
-    @Test
-    void aLostReplyLeavesARecordOfWhichTheProducerKnowsNothing() throws Exception {
-        topic("once");
-        try (KafkaSender sender = sender(Map.of())) {
-            end(sender, "once", "a");
-            Outcome outcome = during(lostReply(), cluster, journal, () -> end(sender, "once", "b"));
-            assertThat(outcome).isInstanceOf(Outcome.Unknown.class);
-        }
-
-        assertThat(read("once")).containsExactly("a", "b");
-        assertHolds(new NoRecordTwice("once", 1));
-    }
-
-    @Test
-    void aProducerThatTriesAgainWithoutIdempotenceWritesTwice() throws Exception {
-        topic("twice");
-        try (KafkaSender sender = sender(Map.of("retries", 5))) {
-            end(sender, "twice", "a");
-            during(lostReply(), cluster, journal, () -> end(sender, "twice", "b"));
-        }
-
-        assertThat(read("twice")).containsExactly("a", "b", "b");
-        assertThat(new NoRecordTwice("twice", 1).judge(journal.history())).isInstanceOf(Judgement.Broken.class);
-    }
-
-    @Test
-    void anIdempotentProducerThatTriesAgainWritesOnce() throws Exception {
-        topic("idempotent");
-        try (KafkaSender sender = sender(Map.of("retries", 5, "enable.idempotence", true))) {
-            end(sender, "idempotent", "a");
-            assertThat(during(lostReply(), cluster, journal, () -> end(sender, "idempotent", "b")))
-                    .isInstanceOf(Outcome.Ok.class);
-        }
-
-        assertThat(read("idempotent")).containsExactly("a", "b");
-    }
-
-    private static Fault lostReply() {
-        return new Fault.LostReply(links.to(BROKER), RequestKind.PRODUCE);
     }
 
     private KafkaSender sender(Map<String, Object> settings) {

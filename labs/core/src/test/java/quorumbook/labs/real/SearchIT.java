@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.Check;
 import quorumbook.labs.Report;
 import quorumbook.labs.SearchListener;
 import quorumbook.labs.Verdict.Outcome;
@@ -30,7 +29,6 @@ import quorumbook.labs.history.Event.SearchedCase;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
-import quorumbook.labs.kit.Checks;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Exercise;
@@ -41,7 +39,6 @@ import quorumbook.labs.search.FailedCase;
 
 /** The fault search itself, on a real server. Each scripted program increments a counter, and has a bug at a known place. */
 @Tag("ci")
-@SuppressWarnings("deprecation") // The older API is released, so it stays tested.
 class SearchIT {
     private static final String PHASE = "the counter is incremented";
     /** Each attempt draws other paths, since the znodes of a failed case stay. */
@@ -447,15 +444,14 @@ class SearchIT {
     }
 
     private static final class Counter extends Exercise {
+        private static final Claim COUNTS =
+                Claim.of("counts", "no increment is lost").calling("the test's own");
+
         Counter(Search.Scenario scenario) {
             super(named("zookeeper/counter")
                     .given(draw -> draw.word("root", "/counter-"))
-                    .search(2, Search.when(PHASE, scenario)));
-        }
-
-        @Override
-        public List<Check> checks() {
-            return List.of(check("counts", "no increment is lost", Checks.completes(PHASE)));
+                    .program(2, COUNTS)
+                    .searches(COUNTS.holdsWhen(PHASE, scenario)));
         }
     }
 }

@@ -16,13 +16,17 @@ import picocli.CommandLine.Spec;
 import quorumbook.labs.ExtendedCheck;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
-import quorumbook.labs.legacy.StoredHistories;
+import quorumbook.labs.Verdict;
+import quorumbook.labs.history.History;
+import quorumbook.labs.kit.Exercise;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.cli.terminal.PlainScreen;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
 import quorumbook.repl.file.Places;
+import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.run.GradingTask;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.run.Replay;
@@ -34,15 +38,17 @@ import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.AppContext;
 
-/** The command {@code replay}: judges a graded attempt again, for an appeal or after a check was corrected. */
+/** The command {@code replay}: judges a graded attempt again for an appeal, or shows its verdicts if the checks have changed. */
 @Command(
         name = "replay",
         description = "Judge a graded attempt again, from its receipt.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Exit codes: 0 the same verdicts, 1 different verdicts, 2 the receipt is unusable",
-            "or was changed, 3 wrong usage, 4 Quorumbook failed."
+            "If the checks have changed since, the stored verdicts are shown.",
+            "",
+            "Exit codes: 0 the same or the stored verdicts, 1 different verdicts, 2 the",
+            "receipt is unusable or was changed, 3 wrong usage, 4 Quorumbook failed."
         })
 final class ReplayCli implements Callable<Integer> {
     private static final int DIFFERENT_VERDICTS = 1;
@@ -93,28 +99,62 @@ final class ReplayCli implements Callable<Integer> {
                                     ? ". It was graded with a course; name that with --course DIR."
                                     : "."));
         }
-        Optional<Report> report = run ? runAgain(stored, content, screen) : judgeStoredHistory(stored, lab.get());
-        if (report.isEmpty()) {
-            String why = stored.result().trouble().orElse("the attempt came to no check");
-            screen.show(Page.of(
-                    Span.warning("Nothing was kept that could be judged: " + why + (why.endsWith(".") ? "" : "."))));
-            return UNUSABLE_RECEIPT;
+        return run
+                ? compareWithNewRun(stored, content, screen)
+                : compareWithHistory(stored, lab.get(), content, screen);
+    }
+
+    private int compareWithNewRun(Receipt stored, CourseContent content, Screen screen) throws InterruptedException {
+        Optional<Report> report = runAgain(stored, content, screen);
+        return report.isEmpty()
+                ? showNothingToJudge(stored.result(), screen)
+                : showComparison(stored.result(), report.get(), content, screen);
+    }
+
+    private static int compareWithHistory(Receipt stored, Lab lab, CourseContent content, Screen screen)
+            throws IOException {
+        AttemptResult result = stored.result();
+        if (stored.history().isEmpty()) {
+            return showNothingToJudge(result, screen);
         }
-        Page.Builder page = Page.builder().page(Verdicts.claims(report.get())).gap();
-        Optional<String> trouble = stored.result().trouble();
-        if (!run && trouble.isPresent()) {
-            screen.show(page.line(Span.warning("This was seen, but it counts for nothing: " + trouble.get()))
+        History history = Receipt.readHistory(stored.history().get());
+        boolean isOtherRevision =
+                lab instanceof Exercise exercise && exercise.revision() != Exercise.revisionOf(history);
+        if (isOtherRevision) {
+            return result.trouble().isPresent()
+                    ? showNothingToJudge(result, screen)
+                    : showStoredVerdicts(result, content, screen);
+        }
+        Report report = Report.of(lab, history);
+        if (result.trouble().isPresent()) {
+            screen.show(Page.builder()
+                    .page(Verdicts.claims(report))
+                    .gap()
+                    .line(Span.warning("This was seen, but it counts for nothing: "
+                            + result.trouble().get()))
                     .build());
             return UNUSABLE_RECEIPT;
         }
-        List<String> changes = Replay.changes(stored.result(), report.get());
-        page.line(Span.faint(stored.result().learner() + ", " + stored.result().exercise() + ", seed "
-                + stored.result().seed() + ", judged first by "
-                + stored.result().engine().version() + " at "
-                + stored.result().gradedAt().truncatedTo(ChronoUnit.SECONDS)));
-        if (content.customFolder().isPresent()
-                && !course.equals(content.customFolder().map(CourseFolder::digest))) {
-            page.line(Span.warning("The course has changed since then."));
+        // A check reads nothing but the history, and the checksums show that the history is unchanged. So if
+        // another release or course judged it differently, the check has changed.
+        boolean isOtherCode = isOtherRelease(result) || isOtherCourse(result, content);
+        return isOtherCode && !Replay.changes(result, report).isEmpty()
+                ? showStoredVerdicts(result, content, screen)
+                : showComparison(result, report, content, screen);
+    }
+
+    private static int showNothingToJudge(AttemptResult result, Screen screen) {
+        String why = result.trouble().orElse("the attempt came to no check");
+        screen.show(Page.of(
+                Span.warning("Nothing was kept that could be judged: " + why + (why.endsWith(".") ? "" : "."))));
+        return UNUSABLE_RECEIPT;
+    }
+
+    private static int showComparison(AttemptResult result, Report report, CourseContent content, Screen screen) {
+        Page.Builder page = Page.builder().page(Verdicts.claims(report)).gap().page(origin(result, content));
+        List<String> changes = Replay.changes(result, report);
+        if (!changes.isEmpty() && isOtherRelease(result)) {
+            page.line(Span.warning("Another release judged it first, so the checks may have changed since then."));
         }
         changes.forEach(change -> page.line(Span.bad(change)));
         screen.show(
@@ -123,11 +163,47 @@ final class ReplayCli implements Callable<Integer> {
         return changes.isEmpty() ? 0 : DIFFERENT_VERDICTS;
     }
 
-    private static Optional<Report> judgeStoredHistory(Receipt stored, Lab lab) throws IOException {
-        return stored.history().isEmpty()
-                ? Optional.empty()
-                : Optional.of(StoredHistories.judge(
-                        lab, Receipt.readHistory(stored.history().get())));
+    private static int showStoredVerdicts(AttemptResult result, CourseContent content, Screen screen) {
+        Page.Builder page = Page.builder();
+        for (CheckResult check : result.checks()) {
+            page.page(Verdicts.stored(check.id(), check.claim(), verdict(check)));
+        }
+        screen.show(page.gap()
+                .page(origin(result, content))
+                .line(Span.warning("The checks have changed since then, so these are the stored verdicts."))
+                .line(Span.good("The receipt matches its checksums."))
+                .line(Span.plain("To run the submission again with today's checks, add --run."))
+                .build());
+        return 0;
+    }
+
+    private static Verdict verdict(CheckResult check) {
+        return switch (check.verdict()) {
+            case PASS -> new Verdict.Pass(check.why());
+            case FAIL -> new Verdict.Fail(check.expected(), check.actual(), check.see(), check.events());
+            case UNKNOWN -> new Verdict.Unknown(check.why(), check.see());
+            case SKIPPED -> new Verdict.Skipped(check.why());
+        };
+    }
+
+    private static Page origin(AttemptResult result, CourseContent content) {
+        Page.Builder page = Page.builder()
+                .line(Span.faint(result.learner() + ", " + result.exercise() + ", seed " + result.seed()
+                        + ", judged first by " + result.engine().version() + " at "
+                        + result.gradedAt().truncatedTo(ChronoUnit.SECONDS)));
+        if (isOtherCourse(result, content)) {
+            page.line(Span.warning("The course has changed since then."));
+        }
+        return page.build();
+    }
+
+    private static boolean isOtherRelease(AttemptResult result) {
+        return !result.engine().version().equals(Version.ofQuorumbook());
+    }
+
+    private static boolean isOtherCourse(AttemptResult result, CourseContent content) {
+        return content.customFolder().isPresent()
+                && !result.engine().course().equals(content.customFolder().map(CourseFolder::digest));
     }
 
     private Optional<Report> runAgain(Receipt stored, CourseContent content, Screen screen)

@@ -13,11 +13,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.result.AttemptResult;
+import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
+import quorumbook.repl.grading.result.Outcome;
 import quorumbook.repl.grading.run.Limits;
 import quorumbook.repl.grading.store.Receipt;
 import quorumbook.repl.grading.store.RunInput;
@@ -26,6 +29,17 @@ import quorumbook.repl.grading.store.Store;
 
 class ReplayCliTest extends Listening {
     private static final String TEXT = "zk create /app x\n";
+    private static final CheckResult FAILED = new CheckResult(
+            "sign-is-open",
+            "the sign says open",
+            Outcome.FAIL,
+            "",
+            "it is open",
+            "it is closed",
+            "zk get /app",
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
 
     @TempDir
     private Path temp;
@@ -38,6 +52,11 @@ class ReplayCliTest extends Listening {
     }
 
     private static AttemptResult result(String attempt, Optional<String> trouble) {
+        return result(attempt, trouble, Version.ofQuorumbook(), List.of());
+    }
+
+    private static AttemptResult result(
+            String attempt, Optional<String> trouble, String release, List<CheckResult> checks) {
         return new AttemptResult(
                 "alice",
                 "zookeeper/tree",
@@ -47,19 +66,19 @@ class ReplayCliTest extends Listening {
                 Sha256.of(TEXT),
                 Instant.parse("2026-11-22T12:00:00Z"),
                 Duration.ofSeconds(1),
-                new Engine("1", "3.9.5", "4.3.1", "3.9.2", "processes", "none", "17"),
+                new Engine(release, "3.9.5", "4.3.1", "3.9.2", "processes", "none", "17"),
                 trouble,
                 trouble.isPresent() ? AttemptResult.Blame.INFRASTRUCTURE : AttemptResult.Blame.NOBODY,
                 List.of(),
                 6,
-                List.of(),
+                checks,
                 "",
                 false,
                 false);
     }
 
-    private Path keep(AttemptResult result) throws IOException {
-        History history = new History(new Given(7, Map.of("root", "/app")), List.of());
+    private Path keep(AttemptResult result, Event... events) throws IOException {
+        History history = new History(new Given(7, Map.of("root", "/app")), List.of(events));
         RunInput input = new RunInput("a server", Optional.of(TEXT), Optional.of(Duration.ofSeconds(900)));
         RunRecord run = new RunRecord(result, Optional.of(history), Map.of(), Optional.empty());
         try (Store store = Store.open(temp.resolve("out"))) {
@@ -92,6 +111,45 @@ class ReplayCliTest extends Listening {
     void aReceiptThatIsWholeIsJudged() {
         assertThat(replay(receipt)).isEqualTo(1);
         assertThat(said()).contains("Other verdicts than before.");
+    }
+
+    @Test
+    void whatAnotherReleaseJudgedDifferentlyIsShownAsItWasStored() throws IOException {
+        assertThat(replay(keep(result("attempt-2", Optional.empty(), "1.0.0", List.of(FAILED)))))
+                .isZero();
+        assertShowsTheStoredFailure();
+    }
+
+    @Test
+    void aHistoryOfAnotherRevisionIsNotJudged() throws IOException {
+        AttemptResult result = result("attempt-2", Optional.empty(), Version.ofQuorumbook(), List.of(FAILED));
+
+        assertThat(replay(keep(result, new Event.Noted(Instant.EPOCH, "trial revision", "7"))))
+                .isZero();
+        assertShowsTheStoredFailure();
+    }
+
+    @Test
+    void aChangedReceiptOfAnotherReleaseIsReported() throws IOException {
+        Path earlier = keep(result("attempt-2", Optional.empty(), "1.0.0", List.of(FAILED)));
+        Path result = earlier.resolve("result.json");
+        Files.writeString(result, Files.readString(result).replace("it is closed", "it is open"));
+
+        assertThat(replay(earlier)).isEqualTo(2);
+        assertThat(said()).contains("result.json was changed").doesNotContain("stored verdicts");
+    }
+
+    private void assertShowsTheStoredFailure() {
+        assertThat(said())
+                .containsSubsequence(
+                        "the sign says open",
+                        "it is open",
+                        "it is closed",
+                        "zk get /app",
+                        "The checks have changed since then",
+                        "checksums",
+                        "--run")
+                .doesNotContain("Other verdicts", "no such check");
     }
 
     @Test

@@ -19,7 +19,6 @@ import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.history.HistoryFile;
-import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -99,6 +98,6 @@ class ReleasedDataTest {
     private static Report judged(Path history) throws IOException {
         HistoryFile.Kept kept = HistoryFile.read(history);
         assertThat(kept.complaints()).isEmpty();
-        return StoredHistories.judge(TREE, kept.history());
+        return Report.of(TREE, kept.history());
     }
 }

@@ -1,6 +1,7 @@
 package quorumbook.repl.workbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
@@ -12,12 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.LabId;
 import quorumbook.labs.Report;
-import quorumbook.labs.Verdict;
 import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.history.HistoryFile;
-import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.cli.terminal.PlainScreen;
@@ -43,7 +42,7 @@ class SecondReleaseDataTest {
     Path temporary;
 
     @Test
-    void theGradesFolderOpensWholeAndItsReceiptsAreJudgedAsBefore() throws IOException {
+    void theGradesFolderOpensWholeAndTheReceiptOfAnUnchangedExerciseIsJudgedAsBefore() throws IOException {
         try (Store store = Store.open(copy("grades"))) {
             assertThat(store.remarks()).isEmpty();
             assertThat(store.all())
@@ -54,7 +53,8 @@ class SecondReleaseDataTest {
                             tuple("wrong", NAMING, Outcome.FAIL),
                             tuple("wrong", "zookeeper/tree", Outcome.SKIPPED));
             assertThat(store.all())
-                    .filteredOn(result -> result.verdict() != Outcome.SKIPPED)
+                    .filteredOn(result -> result.verdict() != Outcome.SKIPPED
+                            && !result.exercise().equals(NAMING))
                     .allSatisfy(result -> {
                         Path history = store.receipt(result.attempt())
                                 .orElseThrow()
@@ -80,7 +80,7 @@ class SecondReleaseDataTest {
                         .of(LessonId.of(NAMING))
                         .orElseThrow())
                 .contains("String register(");
-        assertThat(judged(NAMING, history).outcome()).isEqualTo(Verdict.Outcome.PASS);
+        assertThat(HistoryFile.read(history).complaints()).isEmpty();
     }
 
     @Test
@@ -107,17 +107,27 @@ class SecondReleaseDataTest {
     }
 
     @Test
-    void theCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
-        CourseContent content = CourseContent.of(places(), Optional.of(copy("course")));
+    void anExerciseThatUsesRemovedApiIsRefusedWithItsFileAndMethod() throws IOException {
+        Path course = copy("course");
+
+        assertThatThrownBy(() -> CourseContent.of(places(), Optional.of(course)).lab(LessonId.of("shop/tickets")))
+                .hasMessageContainingAll("Tickets.java", "race");
+    }
+
+    @Test
+    void withoutThatExerciseTheCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
+        Path course = copy("course");
+        Files.delete(course.resolve("shop/tickets/Tickets.java"));
+        CourseContent content = CourseContent.of(places(), Optional.of(course));
         // The servers of that release: a newer version rightly makes a recording stale.
         Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"), Platform.LAUNCHER + " prove");
 
-        assertThat(Stream.of("shop/opening", "shop/tickets")
+        assertThat(Stream.of("shop/opening")
                         .map(LessonId::of)
                         .flatMap(id -> new AnswerFolder(content.answersFolder(id), content)
                                 .answers(content.lab(id).orElseThrow()).stream())
                         .map(recordings::replay))
-                .hasSize(6)
+                .hasSize(3)
                 .allSatisfy(result ->
                         assertThat(result.isAsDeclared()).as(result.detail()).isTrue());
     }
@@ -139,6 +149,6 @@ class SecondReleaseDataTest {
     private static Report judged(String exercise, Path history) throws IOException {
         HistoryFile.Kept kept = HistoryFile.read(history);
         assertThat(kept.complaints()).isEmpty();
-        return StoredHistories.judge(Catalogue.of(LabId.of(exercise)), kept.history());
+        return Report.of(Catalogue.of(LabId.of(exercise)), kept.history());
     }
 }

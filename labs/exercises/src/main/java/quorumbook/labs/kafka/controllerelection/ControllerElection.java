@@ -89,7 +89,6 @@ public final class ControllerElection extends Exercise {
                         "you-foretold-the-waits",
                         "you-foretold-the-epoch",
                         "you-foretold-the-leader")
-                .revised()
                 .predicts("you-know-who-is-next", ELECTION_RULE, "first")
                 .predicts("you-foretold-the-waits", AFTER_KILL, Wait.SESSION)
                 .predicts("you-foretold-the-waits", AFTER_DELETE, Wait.AT_ONCE)

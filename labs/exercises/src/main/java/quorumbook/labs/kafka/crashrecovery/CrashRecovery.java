@@ -107,7 +107,6 @@ public final class CrashRecovery extends Exercise {
                 .shares(7, "topic-survives")
                 .harmless(1, ALL_RUN.id())
                 .withoutShare(ANSWERED.id())
-                .revised()
                 .onlyWith(ALL_RUN.id(), TOPIC_HAS_THREE_REPLICAS.id())
                 .lastStep(LastStep::startBrokers);
         OUTAGE_QUESTIONS.forEach(each -> credit.predicts("losses-were-predicted", each.question(), each.loses()));

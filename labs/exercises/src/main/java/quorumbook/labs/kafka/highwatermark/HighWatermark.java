@@ -51,7 +51,6 @@ public final class HighWatermark extends Exercise {
                 .shares(7, "reading-was-predicted", "truncation-was-predicted")
                 .shares(6, "kafka2-took-over")
                 .independent("reading-was-predicted", "truncation-was-predicted")
-                .revised()
                 .predictsFrom("reading-was-predicted", READABLE, e -> e.get(UnevenLogs.CONSUMED))
                 .predicts("truncation-was-predicted", TRUNCATES_TO, (long) UnevenLogs.RECORDS_ON_KAFKA2)
                 .part(

@@ -58,7 +58,6 @@ public final class KRaftMigration extends Exercise {
                 .shares(5, "metadata-was-copied")
                 .shares(3, "rollback-limit-was-found")
                 .harmless(5, "topic-stayed-online")
-                .revised()
                 .onlyWith("topic-stayed-online", "metadata-was-copied")
                 .part(
                         "metadata-was-copied",

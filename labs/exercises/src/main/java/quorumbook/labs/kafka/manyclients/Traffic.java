@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.ClientResponse;
@@ -31,22 +32,28 @@ record Traffic(String topic, Uuid id) {
     private static final int RECORD_BYTES = 100;
     private static final Duration RUN_DURATION = Duration.ofSeconds(2);
 
-    /** @param served how many connections got an answer without an error */
+    /**
+     * @param served how many connections got an answer without an error
+     * @param measurement the rate of the written records, and the latencies of both writes and reads
+     */
     record Result(int served, Measurement measurement) {}
 
     /** Even-numbered connections write records, and the others read. Each sends its next request when it has the last response. */
     Result readAndWrite(Connections connections, int count) throws InterruptedException {
         Set<Integer> served = new HashSet<>();
         List<Long> latencies = new ArrayList<>();
+        AtomicLong written = new AtomicLong();
         Deque<Integer> idle = IntStream.range(0, count).boxed().collect(Collectors.toCollection(ArrayDeque::new));
         long startNanos = System.nanoTime();
         do {
             for (Integer next = idle.poll(); next != null; next = idle.poll()) {
                 int connection = next;
+                boolean writes = connection % 2 == 0;
                 long sent = System.nanoTime();
-                connections.send(connection, connection % 2 == 0 ? produce(RECORD_BYTES) : fetch(), response -> {
+                connections.send(connection, writes ? produce(RECORD_BYTES) : fetch(), response -> {
                     if (isSuccess(response)) {
                         served.add(connection);
+                        written.addAndGet(writes ? 1 : 0);
                         latencies.add(System.nanoTime() - sent);
                         if (System.nanoTime() - startNanos < RUN_DURATION.toNanos()) {
                             idle.add(connection);
@@ -58,7 +65,7 @@ record Traffic(String topic, Uuid id) {
         } while (connections.hasRequestsInFlight() || !idle.isEmpty());
         return new Result(
                 served.size(),
-                Measurement.of(latencies.size(), Duration.ofNanos(System.nanoTime() - startNanos), latencies));
+                Measurement.of(written.get(), Duration.ofNanos(System.nanoTime() - startNanos), latencies));
     }
 
     /** Writes that many bytes on one connection, and returns the first delay that the broker imposes, or 0 if there is none. */

@@ -66,7 +66,6 @@ public final class MinInSync extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(4, "writes-were-predicted")
                 .shares(3, "one-failure-is-tolerated", "single-copy-is-rejected")
-                .revised()
                 .onlyAfter(
                         "one-failure-is-tolerated",
                         e -> e.get(PauseScript.MINIMUM) > 1,

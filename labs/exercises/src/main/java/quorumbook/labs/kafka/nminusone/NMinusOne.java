@@ -165,7 +165,6 @@ public final class NMinusOne extends Exercise {
                 .harmless(2, ALL_RUN.id())
                 .withoutShare("table-is-filled-in")
                 .independent("minimum-is-as-asked", "two-died-by-your-hand")
-                .revised()
                 .lastStep(LastStep::startBrokers)
                 .onlyAfter(ALL_RUN.id(), hasActedOnCluster, noActionReason)
                 .onlyAfter("two-died-by-your-hand", hasActedOnCluster, noActionReason)

@@ -70,7 +70,6 @@ public final class Racks extends Exercise {
                 .shares(5, "rack-can-fail")
                 .shares(3, "broker-is-retired")
                 .shares(2, "three-replicas")
-                .revised()
                 .ifSkipped(
                         "rack-can-fail",
                         PartialCredit.when(

@@ -71,7 +71,6 @@ public final class Retention extends Exercise {
                 .shares(3, "old-clicks-expire", "outdated-addresses-disappear")
                 .shares(2, "first-offset-was-predicted", "customer-is-deleted")
                 .independent("customer-is-deleted")
-                .revised()
                 .predicts("first-offset-was-predicted", FIRST_OFFSET, Clicks.FIRST_KEPT_OFFSET)
                 .part("outdated-addresses-disappear", e -> e.get(Addresses.RETENTION) < 0)
                 .part(

@@ -100,7 +100,6 @@ public final class TopicsAndOrder extends Exercise {
                         "events-count-up",
                         "moves-were-foretold",
                         "moved-keys-lost-their-order")
-                .revised()
                 .onlyAfter(
                         "partitions-were-added-later",
                         e -> e.last(Event.TopicSeen.class).partitions().size()

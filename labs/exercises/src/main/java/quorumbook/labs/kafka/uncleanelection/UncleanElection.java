@@ -63,7 +63,6 @@ public final class UncleanElection extends Exercise {
                 .shares(4, "clicks-did-not-wait")
                 .shares(2, "recovery-is-complete")
                 .harmless(2, "unclean-election-is-off")
-                .revised()
                 .lastStep(LastStep::startBrokers)
                 .onlyWith("payments-lost-nothing", "clicks-did-not-wait")
                 .onlyWith("unclean-election-is-off", "clicks-did-not-wait")

@@ -58,7 +58,6 @@ public final class Acl extends Exercise {
                 .shares(8, "secret-cannot-be-deleted")
                 .harmless(1, "public-is-readable")
                 .harmless(1, "app-reads-the-secret")
-                .revised()
                 .onlyAfter("public-is-readable", hasRestrictedAnyZnode, nothingRestrictedReason)
                 .onlyAfter("app-reads-the-secret", hasRestrictedAnyZnode, nothingRestrictedReason)
                 .onlyAfter("secret-is-protected", Acl::secretHasItsValue, "you have overwritten the secret")

@@ -77,7 +77,6 @@ public final class EpochBeatsZxid extends Exercise {
                         "leader-was-predicted",
                         "reason-was-predicted",
                         "write-was-predicted")
-                .revised()
                 .predicts("leader-was-predicted", LEADER, Optional.of(FIRST))
                 .predicts("reason-was-predicted", DECIDING_FIELD, "epoch")
                 .predicts("write-was-predicted", SURVIVES, false));

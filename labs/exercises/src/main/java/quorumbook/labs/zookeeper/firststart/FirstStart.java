@@ -64,7 +64,6 @@ public final class FirstStart extends Exercise {
                         "two-are-no-majority",
                         "third-start-decides",
                         "later-ones-follow")
-                .revised()
                 .independent("third-server-leads-all")
                 .predicts("two-are-no-majority", QUESTIONS.get(0), Optional.empty())
                 .predicts("two-are-no-majority", QUESTIONS.get(1), Optional.empty())

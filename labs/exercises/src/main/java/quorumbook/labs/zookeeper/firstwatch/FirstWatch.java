@@ -70,7 +70,6 @@ public final class FirstWatch extends Exercise {
                 .shares(4, "price-is-watched", "orders-are-watched", "opening-is-watched")
                 .shares(2, "two-sets-were-predicted", "created-child-was-predicted", "deleted-child-was-predicted")
                 .harmless(2, ZNODES_IN_PLACE.id())
-                .revised()
                 .onlyWith(ZNODES_IN_PLACE.id(), "price-is-watched", "orders-are-watched", "opening-is-watched")
                 .lastStep(FirstWatch::deleteOtherZnodes));
     }

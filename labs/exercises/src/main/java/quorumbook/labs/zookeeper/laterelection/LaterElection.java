@@ -106,7 +106,6 @@ public final class LaterElection extends Exercise {
                         "you-know-why-not-the-fourth",
                         "you-know-why-not-the-first")
                 .onlyWith("third-and-fifth-are-down", "two-missed-one-transaction", "second-server-leads")
-                .revised()
                 .predicts("you-foretold-the-leader", NEXT_LEADER, Optional.of(NodeId.zk(2)))
                 .predicts("you-know-why-not-the-fourth", TWO_OR_FOUR, Decider.ZXID)
                 .predicts("you-know-why-not-the-first", ONE_OR_TWO, Decider.SID));

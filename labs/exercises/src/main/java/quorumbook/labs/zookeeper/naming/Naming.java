@@ -62,7 +62,6 @@ public final class Naming extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(3, UNIQUE, LISTS_LIVE_INSTANCES)
                 .shares(2, ONE_ENTRY)
-                .revised()
                 .onlyIf("register writes to the tree", Naming::registerWrites, UNIQUE));
     }
 

@@ -80,7 +80,6 @@ public final class NodeKinds extends Exercise {
                 .shares(3, "four-kinds-at-once", "ephemerals-left-with-their-session")
                 .independent("ephemerals-had-one-session", "persistent-ones-stayed", "you-foretold-what-stays")
                 .onlyWith("persistent-ones-stayed", "four-kinds-at-once", "ephemerals-had-one-session")
-                .revised()
                 .parts(
                         "four-kinds-at-once",
                         List.of(Siblings.Kind.values()),

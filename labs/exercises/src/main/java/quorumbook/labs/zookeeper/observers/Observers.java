@@ -67,7 +67,6 @@ public final class Observers extends Exercise {
         return Optional.of(new PartialCredit()
                 .shares(3, "branch-is-not-needed", "all-five-are-members")
                 .shares(2, "one-down-was-predicted", "two-down-was-predicted")
-                .revised()
                 .parts(
                         "branch-is-not-needed",
                         BRANCH,

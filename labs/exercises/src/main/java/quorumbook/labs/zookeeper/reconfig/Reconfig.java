@@ -58,7 +58,6 @@ public final class Reconfig extends Exercise {
                 .shares(5, "one-failure-was-always-tolerated")
                 .shares(3, "members-were-replaced")
                 .shares(2, "only-the-members-run")
-                .revised()
                 .independent("only-the-members-run")
                 .parts("members-were-replaced", changed, Reconfig::hasItsNewRole)
                 .parts(

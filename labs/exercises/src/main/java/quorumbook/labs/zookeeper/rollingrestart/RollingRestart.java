@@ -69,7 +69,6 @@ public final class RollingRestart extends Exercise {
                 .shares(2, "each-server-was-restarted", "one-down-at-a-time", "leader-went-last")
                 .ifSkipped("one-down-at-a-time", actedOnAll.and(RollingRestart::oneDownAtATime))
                 .ifSkipped("leader-went-last", actedOnAll.and(RollingRestart::leaderWentLast))
-                .revised()
                 .parts("each-server-was-restarted", SERVERS, RollingRestart::wasRestartedOnce)
                 .ifSkipped("one-down-at-a-time", actedOnSeveralInTurn.and(RollingRestart::oneDownAtATime))
                 .ifSkipped(

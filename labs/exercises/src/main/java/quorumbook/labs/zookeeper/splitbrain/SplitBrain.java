@@ -66,7 +66,6 @@ public final class SplitBrain extends Exercise {
                 .harmless(3, "never-two-quorums")
                 .shares(2, "no-write-was-lost", "one-down-at-a-time")
                 .ifSkipped("no-write-was-lost", addedServer.and(GrowthChecks::nothingWasLost))
-                .revised()
                 .onlyAfter("never-two-quorums", addedServer::passes, "you have not added a server to the ensemble")
                 .onlyAfter(
                         "no-write-was-lost",

@@ -79,7 +79,6 @@ public final class Zab extends Exercise {
                 .shares(4, "majority-logged-one-write", "only-the-leader-logged-one-write")
                 .independent("servers-are-down")
                 .onlyWith("servers-are-down", "majority-logged-one-write", "only-the-leader-logged-one-write")
-                .revised()
                 .predicts("recoveries-were-predicted", MAJORITY_WRITE_WITHOUT_LEADER, true)
                 .predicts("recoveries-were-predicted", LEADER_ONLY_WRITE_WITHOUT_LEADER, false)
                 .predicts("recoveries-were-predicted", LEADER_ONLY_WRITE_WITH_LEADER, true));

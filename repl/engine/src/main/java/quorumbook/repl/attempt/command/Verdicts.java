@@ -102,6 +102,17 @@ public final class Verdicts {
                 .build();
     }
 
+    /** The rows for a verdict that was stored. They have no headline and no steps, which only judging its history can give. */
+    public static Page stored(String id, String claim, Verdict verdict) {
+        Page.Builder page = Page.builder();
+        page.indented(2, outcomeSymbol(verdict), Span.plain(Message.of(" {0}  ", claim)), Span.faint(id));
+        if (verdict instanceof Verdict.Fail fail) {
+            row(page, Message.of("expected"), Span.plain(fail.expected()));
+        }
+        addReasonRows(page, verdict, FailureDetails.NONE);
+        return page.build();
+    }
+
     /** A note if {@code next} is a failed extended check, which would seem to contradict the passed checks above. Otherwise empty. */
     static Page extendedCheckNote(Report report, Judged next) {
         return next.verdict() instanceof Verdict.Fail && report.extended().equals(Optional.of(next))
@@ -229,9 +240,13 @@ public final class Verdicts {
     }
 
     static Span outcomeSymbol(Report report, Judged judged) {
-        switch (judged.verdict().outcome()) {
+        return report.passesLate(judged) ? Span.warning("~") : outcomeSymbol(judged.verdict());
+    }
+
+    private static Span outcomeSymbol(Verdict verdict) {
+        switch (verdict.outcome()) {
             case PASS:
-                return report.passesLate(judged) ? Span.warning("~") : Span.good("✓");
+                return Span.good("✓");
             case FAIL:
                 return Span.bad("✗");
             case UNKNOWN:

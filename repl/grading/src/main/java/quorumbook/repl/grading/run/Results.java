@@ -21,7 +21,6 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.History;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Checks;
-import quorumbook.labs.legacy.StoredHistories;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
@@ -168,7 +167,7 @@ public final class Results {
         Lesson translated = content.translator()
                 .lesson(content.lesson(exercise))
                 .filledWith(history.given().values());
-        Report report = StoredHistories.judge(lab.get(), history);
+        Report report = Report.of(lab.get(), history);
         return report.judged().stream()
                 .collect(Collectors.toMap(
                         each -> check(report, each, english), each -> check(report, each, translated)));

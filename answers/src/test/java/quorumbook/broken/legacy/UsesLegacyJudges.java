@@ -1,5 +1,0 @@
-package quorumbook.broken.legacy;
-
-import quorumbook.labs.legacy.StoredHistories;
-
-record UsesLegacyJudges(StoredHistories histories) {}
