@@ -37,7 +37,10 @@ public record Check(
     public enum Kind {
         /** Something good has happened. The claim does not hold in the starting state, and a learner who makes it true earns points. */
         PROGRESS,
-        /** Nothing bad has happened. The claim holds in the starting state and earns no points. If it fails, the points are capped. */
+        /**
+         * Nothing bad has happened. The claim holds in the starting state. Unless the exercise declares it harmless, it earns no points,
+         * and caps the points if it fails.
+         */
         SAFETY
     }
 

@@ -12,7 +12,7 @@ import quorumbook.labs.history.Note;
  * experiment.
  */
 public final class Corrections {
-    /** A flag in a prediction's {@code situation}. Histories of 1.3.0 and earlier lack it, and so keep their verdicts. */
+    /** A flag in a prediction's {@code situation}. */
     static final Note<Boolean> IS_CORRECTION = Note.flag("corrects an earlier answer");
 
     private Corrections() {}

@@ -29,9 +29,72 @@ final class ApiListing {
     private static final Pattern API_CLASS = Pattern.compile(
             "((await|catalogue|cluster|fault|history|history\\.invariant|kit|linearizability|observe|probe|program|workload)\\.)?[\\w$]+\\.class");
 
-    /** Add a new type here if it is meant for authors. Every type that the listing has already is stable too. */
-    private static final Set<String> STABLE_TYPES =
-            Set.of("kit.LastStep", "LabAdvice", "LabChecks", "LabCommands", "LabQuestions", "LabRequirements");
+    /** The types that the pages in docs/authoring show. Their released nested types are stable too. */
+    private static final Set<String> STABLE_TYPES = Set.of(
+            "Bench",
+            "Check",
+            "Lab",
+            "Verdict",
+            "await.Eventually",
+            "catalogue.Catalogue",
+            "cluster.Capability",
+            "cluster.Ensemble",
+            "cluster.KRaft",
+            "cluster.NodeId",
+            "cluster.ServerSettings",
+            "fault.Fault",
+            "fault.PowerLoss",
+            "fault.RequestKind",
+            "fault.SetBack",
+            "history.Event",
+            "history.Note",
+            "kit.AnswerType",
+            "kit.Application",
+            "kit.ApplicationLog",
+            "kit.BusyMember",
+            "kit.Call",
+            "kit.Case",
+            "kit.Causes",
+            "kit.Checks",
+            "kit.Claim",
+            "kit.ConcurrentCalls",
+            "kit.Database",
+            "kit.Deadline",
+            "kit.Disturbance",
+            "kit.Drill",
+            "kit.Ensembles",
+            "kit.Evidence",
+            "kit.Exercise",
+            "kit.KafkaFaults",
+            "kit.LastStep",
+            "kit.Load",
+            "kit.Model",
+            "kit.PartialCredit",
+            "kit.Polling",
+            "kit.Precondition",
+            "kit.Project",
+            "kit.Question",
+            "kit.Recovery",
+            "kit.Replication",
+            "kit.ReportingGroup",
+            "kit.ServerConfig",
+            "kit.TopicService",
+            "kit.Topics",
+            "kit.TreeChecks",
+            "kit.Trial",
+            "kit.Verdicts",
+            "kit.Worker",
+            "kit.Znodes",
+            "kit.ZooKeeperFaults",
+            "probe.EnsembleProbe",
+            "probe.GroupProbe",
+            "probe.MembersProbe",
+            "probe.MetricsProbe",
+            "probe.PartitionProbe",
+            "probe.ReplicaProbe",
+            "probe.SessionProbe",
+            "probe.TopicProbe",
+            "program.NotRunnableException");
 
     private ApiListing() {}
 
@@ -46,22 +109,37 @@ final class ApiListing {
     }
 
     /**
-     * A type is often public only because another of our packages needs it. So a new type is left out, with the members that use it,
-     * unless it is declared stable.
+     * The lines of the stable types, and of the released types that their signatures need. A type is often public only because another of
+     * our packages needs it. So a new type is left out, with the members that use it, unless it is declared stable.
      */
     static List<String> frozen(Collection<String> current, Collection<String> released, Set<String> stable) {
+        Set<String> needed = types(current);
         Set<String> internal = types(current);
         internal.removeAll(types(released));
         internal.removeAll(stable);
-        return current.stream()
-                .filter(line -> Stream.of(line.split("\\.{3}|[^\\w.$]")).noneMatch(internal::contains))
+        needed.removeIf(type -> !stable.contains(type) && !stable.contains(type.split("\\$", -1)[0]));
+        List<String> candidates = current.stream()
+                .filter(line -> words(line).noneMatch(internal::contains))
                 .toList();
+        List<String> lines;
+        do {
+            lines = candidates.stream()
+                    .filter(line -> needed.contains(type(line)))
+                    .toList();
+        } while (needed.addAll(lines.stream().flatMap(ApiListing::words).toList()));
+        return lines;
+    }
+
+    private static Stream<String> words(String line) {
+        return Stream.of(line.split("\\.{3}|[^\\w.$]"));
+    }
+
+    private static String type(String line) {
+        return line.substring(0, line.indexOf(':'));
     }
 
     private static Set<String> types(Collection<String> lines) {
-        return lines.stream()
-                .map(line -> line.substring(0, line.indexOf(':')))
-                .collect(Collectors.toCollection(TreeSet::new));
+        return lines.stream().map(ApiListing::type).collect(Collectors.toCollection(TreeSet::new));
     }
 
     static SortedSet<String> ofModules(Path labs) throws IOException, ClassNotFoundException {

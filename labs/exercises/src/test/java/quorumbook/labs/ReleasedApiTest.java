@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Courses are compiled against this API. Never edit the listing of a release: add and deprecate instead. */
+/** Courses are compiled against this API. A line leaves the listing only with an upgrade step in the changelog. */
 class ReleasedApiTest {
     private static final Path LABS = Path.of(System.getProperty("quorumbook.home"), "labs");
 
@@ -57,8 +57,18 @@ class ReleasedApiTest {
         assertThat(ApiListing.frozen(
                         Stream.concat(forAuthors.stream(), internal.stream()).toList(),
                         List.of("kit.Case: is kit.Case"),
-                        Set.of("kit.Walk$Step")))
+                        Set.of("kit.Case", "kit.Walk$Step")))
                 .isEqualTo(forAuthors);
+    }
+
+    @Test
+    void aReleasedTypeStaysOnlyIfAStableTypeNeedsIt() {
+        List<String> needed =
+                List.of("kit.Case: kit.Walk walk()", "kit.Walk: kit.Step step()", "kit.Step: is kit.Step");
+        List<String> released = Stream.concat(needed.stream(), Stream.of("kit.Pool: kit.Case next()"))
+                .toList();
+
+        assertThat(ApiListing.frozen(released, released, Set.of("kit.Case"))).isEqualTo(needed);
     }
 
     private static List<String> breaks(Collection<String> released, Collection<String> current) {

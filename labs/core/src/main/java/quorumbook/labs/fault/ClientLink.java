@@ -196,7 +196,7 @@ public final class ClientLink implements AutoCloseable {
     /**
      * Heals the active fault, and returns the proof that it took effect.
      *
-     * @throws ClusterException if no fault is active, or if it had no effect because no client sent a matching request
+     * @throws ClusterException if no fault is active, or if it had no effect because no client sent anything
      */
     public synchronized Proof pass() {
         ActiveFault healed = activeFault.orElseThrow(

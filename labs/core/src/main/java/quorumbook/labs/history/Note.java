@@ -18,7 +18,6 @@ import quorumbook.labs.text.Texts;
  */
 public record Note<T>(String name, Function<String, T> parser, Function<T, String> printer) {
 
-    /** A note whose value is a text. */
     public static Note<String> text(String name) {
         return new Note<>(name, text -> text, text -> text);
     }
@@ -28,7 +27,6 @@ public record Note<T>(String name, Function<String, T> parser, Function<T, Strin
         return new Note<>(name, Long::parseLong, String::valueOf);
     }
 
-    /** A note whose value is true or false. */
     public static Note<Boolean> flag(String name) {
         return new Note<>(name, Boolean::parseBoolean, String::valueOf);
     }

@@ -14,7 +14,10 @@ public record Call(String method, String java) {
     /** A call that only starts the worker's JVM and opens its clients. */
     public static final Call NOTHING = new Call(Invocation.NOTHING.method(), Invocation.NOTHING.java());
 
-    /** A call of the learner's method. Arguments may be strings, numbers, booleans, maps of such values, and other calls. */
+    /**
+     * A call of the learner's method. Arguments may be strings, numbers, booleans, other calls, and maps with up to ten entries of such
+     * values. Any other object is passed as its text.
+     */
     public static Call of(String method, Object... arguments) {
         return new Call(method, method + literals(Stream.of(arguments)));
     }

@@ -53,7 +53,7 @@ public final class Checks {
         };
     }
 
-    /** Passes if, in these phases of the trial, every call of the learner's program returned and every awaited value arrived. */
+    /** Passes if no call, wait or case ended the trial in these phases. A phase that has none of those makes the verdict unknown. */
     public static Judge completes(String... phases) {
         return evidence -> {
             long cases = 0;

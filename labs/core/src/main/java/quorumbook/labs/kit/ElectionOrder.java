@@ -42,8 +42,7 @@ public final class ElectionOrder {
                 .before(action)
                 .find(LOGGED_ELECTIONS)
                 .map(ids -> ids.contains(lineId(server, logged.at())))
-                // Histories written up to version 1.10.0 lack this note. Comparing times keeps their verdicts
-                // unchanged.
+                // Older recordings and receipts lack this note.
                 .orElseGet(() -> logged.at().isBefore(action.at()));
     }
 

@@ -15,7 +15,7 @@ import quorumbook.labs.history.Note;
 
 /**
  * A history, or a range of its events, as a check reads it. A note is a named fact that the trial has recorded. If the requested event or
- * note is missing, a method that does not return an {@code Optional} ends the check with the verdict unknown.
+ * note is missing, {@link #last}, {@link #get} and {@link #tree} end the check with the verdict unknown.
  */
 public final class Evidence {
     private final History wholeHistory;
@@ -45,7 +45,6 @@ public final class Evidence {
         return wholeHistory.given();
     }
 
-    /** The given value of that name. */
     public String given(String name) {
         return wholeHistory.given().value(name);
     }
@@ -55,7 +54,7 @@ public final class Evidence {
         return new Evidence(wholeHistory, from + begin, from + end);
     }
 
-    /** The events that the last {@code /check} recorded. The whole evidence also includes the attempt's earlier trials. */
+    /** The events from the start of the last {@link Trial} on. A state exercise runs none, so there it returns all events of this part. */
     public Evidence lastTrial() {
         return since(TrialNotes.NUMBER);
     }
@@ -94,7 +93,8 @@ public final class Evidence {
 
     /**
      * The events of that phase of the last trial. Ends the check as failed if a call or a wait failed in the phase, as skipped if the trial
-     * ended before the phase, and as unknown if a fault in it has no proof. Call it before you read the phase's observations.
+     * ended before the phase or its failure belongs to another check, and as unknown if the phase is missing or unfinished, or a fault in
+     * it has no proof. Call it before you read the phase's observations.
      */
     public Evidence phase(String name) {
         return Phases.requireCompleted(lastTrial(), name);
@@ -167,7 +167,7 @@ public final class Evidence {
         return Verdict.of(invariant.judge(part).after(from), "/timeline", "/check again");
     }
 
-    /** A pass, unless a fault in this part has no proof. */
+    /** A pass, or unknown if this part has a fault without a proof, or is incomplete or contradictory. */
     public Verdict passIfProved(String evidence, Object... arguments) {
         return satisfies(history -> new Judgement.Holds(Message.of(evidence, arguments)));
     }

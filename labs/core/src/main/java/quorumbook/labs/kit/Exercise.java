@@ -193,7 +193,10 @@ public abstract class Exercise implements Lab {
             return this;
         }
 
-        /** Creates a znode and its parents before the learner begins. {@code $name} stands for a given value in both arguments. */
+        /**
+         * Creates a znode and its parents before the learner begins, in place of any subtree at that path. {@code $name} stands for a given
+         * value in both arguments.
+         */
         public Builder znode(String path, String data) {
             return znode(path, data, Znodes.CZXID.of(path));
         }
@@ -284,7 +287,7 @@ public abstract class Exercise implements Lab {
         }
 
         /**
-         * Adds searches of {@link Claim#EXTENDED}. They run only if the learner or the teacher's rubric requests them, and after the
+         * Adds searches of {@link Claim#EXTENDED}. They run only if the learner, a rubric or {@code prove} requests them, and after the
          * ordinary checks have passed. They cannot change another check's verdict. The hints for their failures are in the lesson's block
          * {@code check extended}.
          */

@@ -49,7 +49,7 @@ public final class Model {
         }
     }
 
-    /** Sets each of these znodes to a number that has not been used before, so that a stale value is always detected. */
+    /** Creates or sets each of these znodes with a number that has not been used before, so that a stale value is always detected. */
     public synchronized void putAll(String... names) throws KeeperException, InterruptedException {
         for (String name : names) {
             put(name, Integer.toString(++lastValue));

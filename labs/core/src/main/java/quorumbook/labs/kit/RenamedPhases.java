@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import quorumbook.labs.history.Event;
 
-/** Recognizes a trial's phase that an earlier release has stored under another name, so that old receipts keep their verdicts. */
+/** Recognizes a trial's phase that a recording or a receipt has under an earlier name, so that checks still find it. */
 final class RenamedPhases {
     private static final Set<String> RENAMES = read();
 

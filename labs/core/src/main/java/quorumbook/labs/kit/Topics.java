@@ -95,7 +95,7 @@ public final class Topics {
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    /** Writes the values to the partitions in turn. Each partition gets one batch, which a consumer fetches as a whole. */
+    /** Writes the values to the partitions in turn. Up to 16 KB for a partition form one batch, which a consumer fetches as a whole. */
     public static void append(Bench bench, String topic, int partitions, List<String> values)
             throws ExecutionException, InterruptedException {
         append(bench, topic, partitions, values, value -> value);

@@ -53,7 +53,7 @@ import quorumbook.labs.workload.TreeWalk;
  * every check is unknown, and shows the exception with its line.
  */
 public sealed class Trial permits Case {
-    /** The trial's number, which marks its start in the history. It is a text, as released exercises have stored non-numeric values. */
+    /** The trial's number, which marks its start in the history. It is a text, as some stored histories have non-numeric values. */
     public static final Note<String> NUMBER = TrialNotes.NUMBER;
 
     public static final Note<End> END = Note.choice(TrialNotes.END.name(), End.class);
@@ -168,7 +168,6 @@ public sealed class Trial permits Case {
         return bench().cluster();
     }
 
-    /** The given value of that name. */
     public String given(String name) {
         return bench().given().value(name);
     }

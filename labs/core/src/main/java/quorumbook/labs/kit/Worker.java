@@ -135,7 +135,7 @@ public final class Worker implements AutoCloseable {
         return this;
     }
 
-    /** Returns the call's result as text. If the call throws or exceeds {@link #CALL_TIMEOUT}, the trial ends and its phase fails. */
+    /** Returns the result as text. If the call throws, ends its JVM or exceeds {@link #CALL_TIMEOUT}, the trial ends and its phase fails. */
     public String call(Call next) throws NotRunnableException, InterruptedException {
         return start(next).awaitReturn();
     }
@@ -218,14 +218,14 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Waits until the last {@code report(what, …)} has that value. After {@link #REACTION_TIMEOUT} the trial ends and its phase
-     * fails.
+     * Waits until the last {@code report(what, …)} has that value. After {@link #REACTION_TIMEOUT} the trial ends and its phase fails.
+     * A running call that has not reported anything yet gets {@link #CALL_TIMEOUT}.
      */
     public void awaitReport(String what, Object expected) throws InterruptedException {
         expectations.awaitReportOf(what, () -> expected);
     }
 
-    /** Cuts this worker off from zk1, waits until its client has noticed that, and runs the action during the outage. */
+    /** Cuts this worker off from zk1, waits up to {@link #REACTION_TIMEOUT} for it to try to reconnect, and runs the action in the outage. */
     public void cutOff(Trial.Action action) throws Exception {
         proxy.cutOff(action::run);
     }

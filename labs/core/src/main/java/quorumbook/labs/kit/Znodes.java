@@ -41,7 +41,7 @@ public final class Znodes {
         return stat.getCzxid();
     }
 
-    /** Deletes the znode if it exists. */
+    /** Deletes the znode if it exists. It must have no children. */
     public static void delete(Bench bench, String path) throws KeeperException, InterruptedException {
         try {
             bench.zooKeeper().delete(path, -1);

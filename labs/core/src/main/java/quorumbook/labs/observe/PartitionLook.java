@@ -38,15 +38,7 @@ public final class PartitionLook {
 
     /**
      * Like {@link #all}, but suitable for repeated use. It fetches no stored records, because they would count towards a consumer quota.
-     */
-    public static List<PartitionSight> withoutRecords(Admin admin, Map<Integer, Endpoint> brokers, Duration timeout)
-            throws ExecutionException, InterruptedException, TimeoutException {
-        return all(admin, brokers, timeout, ReplicaOffsets.FetchAt.LOG_END);
-    }
-
-    /**
-     * Like {@link #withoutRecords(Admin, Map, Duration)}, but queries only these brokers, whereas an admin client may choose a paused
-     * broker.
+     * It queries only these brokers, whereas an admin client may choose a paused broker.
      *
      * @param brokers the first broker that answers, in the map's order, supplies the leaders and ISRs
      * @throws IOException if no broker answers

@@ -118,6 +118,7 @@ class SecondReleaseDataTest {
     void withoutThatExerciseTheCourseCompilesAndItsRecordingsGiveTheApprovedPages() throws IOException {
         Path course = copy("course");
         Files.delete(course.resolve("shop/tickets/Tickets.java"));
+        Files.writeString(course.resolve("shop/tickets.md"), "---\ntitle: Tickets\n---\nNo exercise.\n");
         CourseContent content = CourseContent.of(places(), Optional.of(course));
         // The servers of that release: a newer version rightly makes a recording stale.
         Recordings recordings = new Recordings(new Versions("3.9.6", "4.3.1", "3.9.2"), Platform.LAUNCHER + " prove");

@@ -150,7 +150,7 @@ public final class FailingWrites extends Drill {
         if (!evidence.get(SETTING.of(TIMESTAMP_TYPE)).equals("CreateTime")) {
             return failure.actual("with LogAppendTime, the broker overwrites each timestamp with its own time");
         }
-        // A stored history may lack this note if an earlier release recorded it.
+        // Older recordings and receipts lack this note.
         long restamped = evidence.find(RESTAMPED).orElse(0L);
         return restamped == 0
                 ? pass("the retention and the timestamp type are as the task requires")

@@ -148,7 +148,7 @@ public final class Retention extends Exercise {
                 .actual("some of them were deleted in another way");
     }
 
-    /** Makes the verdict unknown if the attempt is so old that records may have expired. Histories of earlier releases lack AGE. */
+    /** Makes the verdict unknown if the attempt is so old that records may have expired. Older recordings and receipts lack AGE. */
     private static void requireYoungerThan(Duration lifetime, Evidence evidence) {
         if (evidence.find(AGE).orElse(0L) >= lifetime.toMillis()) {
             throw stopWith(unknownThen(
@@ -192,7 +192,7 @@ public final class Retention extends Exercise {
                             withSettings(
                                     evidence, Message.of("the cleaner waits until {0}% of it is new", dirtyPercent)));
         }
-        // Histories of earlier releases lack this note.
+        // Older recordings and receipts lack this note.
         long delay = evidence.find(Addresses.DELAY).orElse(0L);
         return delay <= MAX_DELAY.toMillis()
                 ? pass("the cleaner has removed the outdated values")
@@ -203,7 +203,7 @@ public final class Retention extends Exercise {
                                 withSettings(evidence, Message.of("its settings let the cleaner wait {0} ms", delay)));
     }
 
-    /** Appends the cleaner's settings to the finding. Histories of earlier releases lack them. */
+    /** Appends the cleaner's settings to the finding. Older recordings and receipts lack them. */
     private static String withSettings(Evidence evidence, String finding) {
         return evidence.find(Addresses.CLEANER_SETTINGS)
                 .map(settings -> Message.of("{0}; the topic has {1}", finding, settings))

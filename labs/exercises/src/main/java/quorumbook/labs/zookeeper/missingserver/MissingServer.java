@@ -165,7 +165,7 @@ public final class MissingServer extends Drill {
         if (!lost.isEmpty()) {
             return failure.needsReset().actual("the application has lost the original {0}", lost);
         }
-        // Histories of earlier releases lack this note.
+        // Older recordings and receipts lack this note.
         List<String> added = evidence.find(EnsembleState.ADDED).orElse(List.of());
         return added.isEmpty()
                 ? pass("each znode has its data and its czxid")
