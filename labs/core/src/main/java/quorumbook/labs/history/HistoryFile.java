@@ -20,7 +20,7 @@ import tools.jackson.core.JacksonException;
  *
  * <p>The {@link Event.Noted} events with the following names divide a history into sections, so the names must not change:
  * <ul>
- * <li>{@code trial revision} is the version of the trial that wrote the history. Only the checks of that revision can judge it. The default is 1.
+ * <li>{@code trial revision} is the version of the trial that wrote the history, by default 1. Only its checks can judge it.
  * <li>{@code extended check begun} ends the events that the ordinary checks judge.
  * <li>{@code scoring run begun} starts the extra run that the grader makes after a failed trial to award points per check. In that run,
  * each {@code checks tried for points} lists some checks and is followed by the events that decide them, and {@code trial repeated for

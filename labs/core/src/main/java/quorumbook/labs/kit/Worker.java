@@ -225,7 +225,7 @@ public final class Worker implements AutoCloseable {
         expectations.awaitReportOf(what, () -> expected);
     }
 
-    /** Cuts this worker off from zk1, waits up to {@link #REACTION_TIMEOUT} for it to try to reconnect, and runs the action in the outage. */
+    /** Cuts this worker off from zk1, waits up to {@link #REACTION_TIMEOUT} for it to try to reconnect, and then runs the action. */
     public void cutOff(Trial.Action action) throws Exception {
         proxy.cutOff(action::run);
     }

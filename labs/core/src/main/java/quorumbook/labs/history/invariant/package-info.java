@@ -1,6 +1,6 @@
 /**
- * Reusable invariants over histories, each named after its claim. They need no clock or cluster, and do not depend on exercises. A check
- * chooses an invariant and the minimum activity that the history must contain.
+ * The invariant that no acknowledged record is lost. It needs no clock or cluster, and does not depend on exercises. A check chooses the
+ * minimum activity that the history must contain.
  */
 @NullMarked
 package quorumbook.labs.history.invariant;
