@@ -153,13 +153,6 @@ class RecordedGradesTest {
         JsonNode gradescope = JSON.readTree(out.resolve("gradescope/" + learner + "/results.json"));
         assertThat(gradescope.path("score").decimalValue()).as(learner).isEqualByComparingTo(points);
         assertThat(gradescope.path("output").asString()).as(learner).doesNotContain("Not everything could be judged");
-        JsonNode github = JSON.readTree(out.resolve("github-classroom/" + learner + "/result.json"));
-        assertThat(github.path("status").asString()).as(learner).isEqualTo(verdict);
-        assertThat(github.findValues("score").stream()
-                        .map(JsonNode::decimalValue)
-                        .reduce(BigDecimal.ZERO, BigDecimal::add))
-                .as(learner)
-                .isEqualByComparingTo(points);
         JsonNode classroom50 = JSON.readTree(out.resolve("classroom50/" + learner + "/result.json"));
         assertThat(classroom50.path("score").decimalValue()).as(learner).isEqualByComparingTo(points.movePointRight(2));
         JsonNode exercism = JSON.readTree(out.resolve("exercism/" + learner + "/" + exercise + "/results.json"));

@@ -45,7 +45,7 @@ final class ExportCli implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "SYSTEM",
-            description = "One of ${COMPLETION-CANDIDATES}. GitHub Classroom is retired; classroom50 replaces it.",
+            description = "One of ${COMPLETION-CANDIDATES}.",
             completionCandidates = KitNames.class)
     private String system = "";
 
@@ -67,6 +67,7 @@ final class ExportCli implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        FormatOption.refuseRetired(system, spec);
         PlatformKit kit = PlatformKit.named(system)
                 .orElseThrow(() -> Usage.wrong(
                         spec,
@@ -142,24 +143,14 @@ final class ExportCli implements Callable<Integer> {
     private Page writeFolder(PlatformKit kit, CourseContent content, AutograderConfig config, Path folder)
             throws IOException {
         Optional<CourseFolder> course = content.customFolder();
-        Optional<Path> copy = course.flatMap(any -> kit.courseFolder()).map(folder::resolve);
+        Optional<Path> copy = course.map(any -> folder.resolve(PlatformKit.COURSE_FOLDER));
         requireAbsent(Stream.concat(kit.presentIn(folder, config).stream(), copy.filter(Files::exists).stream())
                 .toList());
         List<Path> written = kit.write(folder, config);
         Page.Builder page = Page.builder();
         written.forEach(file -> page.line(Span.code(file.toString())));
         course.ifPresent(
-                customCourse -> page.line(
-                        copy.map(target -> Span.code(
-                                        copyCourse(customCourse, target).toString()))
-                                .orElse(
-                                        Span.warning(
-                                                "The course was not copied, because learners can change their repository. Put it in a git repository of its own, and set course_repository in course.conf.sh."))));
-        if (kit == PlatformKit.GITHUB_CLASSROOM) {
-            page.line(
-                    Span.warning(
-                            "GitHub Classroom is retired and collects no points. The workflow still runs on GitHub Actions. For a new course, use export classroom50."));
-        }
+                each -> page.line(Span.code(copyCourse(each, copy.orElseThrow()).toString())));
         if (kit == PlatformKit.GRADESCOPE && gradedOption.namesExercises()) {
             // The teacher may have written a rubric into the folder.
             page.page(settings(

@@ -57,6 +57,7 @@ final class FormatOption {
     GradeRequest.Formats chosenFormats(CommandSpec spec) {
         List<String> knownFormats = new Names();
         for (String name : names) {
+            refuseRetired(name, spec);
             if (!knownFormats.contains(name)) {
                 throw Usage.wrong(
                         spec,
@@ -70,6 +71,13 @@ final class FormatOption {
                         .filter(format -> names.contains(format.name()))
                         .toList(),
                 names.contains(JplagFolders.NAME));
+    }
+
+    /** Names the successor to a teacher who asks for GitHub Classroom, as a format or as an autograder. */
+    static void refuseRetired(String name, CommandSpec spec) {
+        if (name.equals("github-classroom")) {
+            throw Usage.wrong(spec, "GitHub Classroom is retired. Use classroom50 in place of github-classroom.");
+        }
     }
 
     Optional<Path> rosterFile() {

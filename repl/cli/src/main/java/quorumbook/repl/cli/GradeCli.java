@@ -167,7 +167,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
     private final TermOption termOption = new TermOption();
 
     private Optional<RememberedFiles> rememberedFiles = Optional.empty();
-    /** The files that the requests have used, by the name of their option. */
+    /** By the name of its option, the last file that any request of this command has used. */
     private final Map<String, Path> usedFiles = new LinkedHashMap<>();
 
     private List<Path> worksheets = List.of();
@@ -270,12 +270,7 @@ final class GradeCli implements Callable<Integer>, GradeOptions {
 
     private RememberedFiles remembered() {
         if (rememberedFiles.isEmpty()) {
-            rememberedFiles = Optional.of(new RememberedFiles(
-                    out,
-                    acceptsChanges,
-                    submissions,
-                    Stream.concat(termOption.assignments().stream(), exercises.stream())
-                            .toList()));
+            rememberedFiles = Optional.of(new RememberedFiles(out, acceptsChanges));
         }
         return rememberedFiles.get();
     }

@@ -3,7 +3,6 @@ package quorumbook.repl.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,42 +21,24 @@ final class RememberedFiles {
     private final Path out;
     private final Map<String, StoredPath> previousFiles;
     private final boolean acceptsChanges;
-    private final String command;
-    private final boolean repeatsLastCommand;
     private Optional<String> language;
     private final Map<String, StoredPath> currentFiles = new TreeMap<>();
 
-    /**
-     * @param files the remembered files, by the name of their option
-     * @param command a hash that identifies the submissions and exercises of the last command
-     */
-    record Content(Map<String, StoredPath> files, String command, Optional<String> language) {}
+    /** @param files the remembered files, by the name of their option */
+    record Content(Map<String, StoredPath> files, Optional<String> language) {}
 
     /**
      * @param relative the path relative to the grades folder, which stays valid if the file and the folder are moved together
-     * @param given whether the last command had the option
      * @param sha256 of the file's content, by which it is recognized after a move
      */
-    record StoredPath(String relative, String absolute, boolean given, Optional<String> sha256) {}
+    record StoredPath(String relative, String absolute, Optional<String> sha256) {}
 
-    /** @param selectedNames the assignments and exercises that the command names */
-    RememberedFiles(Path out, boolean acceptsChanges, List<Path> submissions, List<String> selectedNames) {
+    RememberedFiles(Path out, boolean acceptsChanges) {
         this.out = out.toAbsolutePath().normalize();
         this.acceptsChanges = acceptsChanges;
-        // The file's size is part of the hash, because Canvas gives each download the same name.
-        command = Sha256.of(selectedNames
-                + submissions.stream()
-                        .map(each -> each.toAbsolutePath().normalize()
-                                + (Files.isRegularFile(each)
-                                        ? " " + each.toFile().length()
-                                        : ""))
-                        .toList()
-                        .toString());
         Optional<Content> stored = FILE.read(out);
         language = stored.flatMap(Content::language);
         previousFiles = stored.map(Content::files).orElse(Map.of());
-        repeatsLastCommand =
-                !submissions.isEmpty() && stored.map(Content::command).equals(Optional.of(command));
     }
 
     /**
@@ -71,11 +52,7 @@ final class RememberedFiles {
         file.map(each -> each.toAbsolutePath().normalize())
                 .ifPresent(each -> currentFiles.put(
                         option,
-                        new StoredPath(
-                                new RelativePaths(out).stored(each.toString()),
-                                each.toString(),
-                                given.isPresent(),
-                                sha256(each))));
+                        new StoredPath(new RelativePaths(out).stored(each.toString()), each.toString(), sha256(each))));
         return file;
     }
 
@@ -97,9 +74,7 @@ final class RememberedFiles {
 
     private Optional<Path> rememberedFile(String option) {
         StoredPath stored = previousFiles.get(option);
-        // As in releases up to 1.11.0, repeating the command with --accept-changes and without an option drops that
-        // option.
-        if (stored == null || (acceptsChanges && repeatsLastCommand && stored.given())) {
+        if (stored == null) {
             return Optional.empty();
         }
         Path beside = out.resolve(stored.relative()).normalize();
@@ -123,7 +98,7 @@ final class RememberedFiles {
     }
 
     void save(Store store) throws IOException {
-        FILE.write(store, new Content(currentFiles, command, language));
+        FILE.write(store, new Content(currentFiles, language));
     }
 
     /** Refuses a file that is older than the other one that the last run had, as when a command is repeated from the shell's history. */

@@ -24,7 +24,7 @@ class FishCompletionTest {
     @Test
     void offersTheWordsThatAnArgumentMayBe() {
         assertThat(script)
-                .contains("'__fish_seen_subcommand_from export' -a 'gradescope github-classroom classroom50 ci'\n")
+                .contains("'__fish_seen_subcommand_from export' -a 'gradescope classroom50 ci'\n")
                 .contains("'__fish_seen_subcommand_from completion' -a 'bash zsh fish'\n")
                 .contains("'__fish_seen_subcommand_from grade' -l sandbox -x -a 'container chroot none'")
                 .containsPattern("'__fish_seen_subcommand_from check' -a 'zookeeper/tree [^']*kafka/acks[ ']");

@@ -35,23 +35,10 @@ class TermRubricTest extends ReleasedTerm {
     }
 
     @Test
-    void acceptingChangesDropsAnOptionThatTheLastCommandHad() throws IOException {
+    void acceptingChangesDropsNoOptionWhoseFileIsThere() throws IOException {
         grade("--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"));
 
-        grade("--accept-changes");
-
-        assertThat(said()).contains("Accepted: An earlier run used");
-        assertThat(folder.resolve("grades/index.html"))
-                .content()
-                .contains("of 20")
-                .doesNotContain("of 40");
-    }
-
-    @Test
-    void acceptingChangesWithAnotherCommandDropsNoOption() throws IOException {
-        grade("--rubric=" + Files.writeString(folder.resolve("points.yaml"), "points: 20\n"));
-
-        gradeWithoutTerm("--assignment=week-1", "--accept-changes");
+        gradeWithoutTerm("--accept-changes");
 
         assertThat(said()).contains("points.yaml", "term.yaml").doesNotContain("Accepted");
     }
@@ -68,6 +55,19 @@ class TermRubricTest extends ReleasedTerm {
 
         assertThat(grade(RELEASE)).isEqualTo(3);
         assertThat(said()).contains("An earlier run used a maximum of 20 points");
+    }
+
+    @Test
+    void aFolderWithFilesForGitHubClassroomOpensAndAskingForThemNamesTheSuccessor() throws IOException {
+        Path exported = Files.createDirectories(folder.resolve("grades/github-classroom/Ana"));
+        Files.writeString(exported.resolve("result.json"), "{}");
+        Files.writeString(exported.resolveSibling(".written"), "Ana/result.json\n");
+
+        assertThat(grade(RELEASE)).as(said()).isZero();
+        assertThat(exported.resolve("result.json")).hasContent("{}");
+
+        assertThat(grade("--format", "github-classroom")).isEqualTo(3);
+        assertThat(said()).contains("Use classroom50");
     }
 
     @Test

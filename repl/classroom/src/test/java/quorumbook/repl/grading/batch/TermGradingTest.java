@@ -516,7 +516,6 @@ class TermGradingTest {
                 "json/Ana-Ruiz/zookeeper.tree.json",
                 "junit/TEST-Ana-Ruiz.zookeeper.tree.xml",
                 "gradescope/Ana-Ruiz/results.json",
-                "github-classroom/Ana-Ruiz/result.json",
                 "classroom50/Ana-Ruiz/result.json",
                 "exercism/Ana-Ruiz/zookeeper.tree/results.json")) {
             assertThat(out.resolve(file)).content(UTF_8).contains("to 7.25, in place of 4", "Explained in the lab");

@@ -27,32 +27,26 @@ public enum PlatformKit {
                     new KitFile("course.conf.sh", "course.conf.sh"),
                     new KitFile("unfinished.json", "unfinished.json"),
                     new KitFile("earlier.jq", "earlier.jq"),
-                    KitFile.downloadScript(""),
+                    KitFile.DOWNLOAD,
                     new KitFile("README.md", "README.md"))),
-    GITHUB_CLASSROOM(
-            "github-classroom",
-            List.of(
-                    new KitFile("workflow.yml", ".github/workflows/classroom.yml"),
-                    new KitFile("grade.sh", ".github/quorumbook/grade.sh"),
-                    new KitFile("course.conf.sh", ".github/quorumbook/course.conf.sh"),
-                    new KitFile("unfinished.json", ".github/quorumbook/unfinished.json"),
-                    KitFile.downloadScript(".github/quorumbook/"),
-                    new KitFile("README.md", ".github/quorumbook/README.md"))),
     CLASSROOM50(
             "classroom50",
             List.of(
                     new KitFile("autograder.py", "autograder.py"),
                     new KitFile("course_conf.py", "course_conf.py"),
                     new KitFile("runtime.json", "runtime.json"),
-                    KitFile.downloadScript(""),
+                    KitFile.DOWNLOAD,
                     new KitFile("README.md", "README.md"))),
     CI(
             "ci",
             List.of(
                     new KitFile("workflow.yml", ".github/workflows/quorumbook.yml"),
                     new KitFile("quorumbook-ci.sh", "quorumbook-ci.sh"),
-                    KitFile.downloadScript(""),
+                    KitFile.DOWNLOAD,
                     new KitFile("README.md", "quorumbook-ci.md")));
+
+    /** The folder in which a kit's scripts look for a course. */
+    public static final String COURSE_FOLDER = "quorumbook-course";
 
     private final String id;
 
@@ -71,13 +65,6 @@ public enum PlatformKit {
 
     public static List<String> names() {
         return Stream.of(values()).map(kit -> kit.id).toList();
-    }
-
-    /**
-     * The folder in which the kit's scripts look for a course. Empty for GitHub Classroom, whose kit is placed in the learner's repository.
-     */
-    public Optional<String> courseFolder() {
-        return this == GITHUB_CLASSROOM ? Optional.empty() : Optional.of("quorumbook-course");
     }
 
     /** Whether the kit has a configuration file. The CI kit's script takes the exercises and the rubric as options instead. */
@@ -116,10 +103,7 @@ public enum PlatformKit {
     private Map<String, String> files(AutograderConfig config) throws IOException {
         Map<String, String> files = new LinkedHashMap<>();
         if (config.rubric().isPresent()) {
-            String folder = this == GITHUB_CLASSROOM ? ".github/quorumbook/" : "";
-            files.put(
-                    folder + "rubric.yaml",
-                    DecodedText.read(config.rubric().get()).text());
+            files.put("rubric.yaml", DecodedText.read(config.rubric().get()).text());
         }
         if (this == GRADESCOPE) {
             config.termFile().ifPresent(text -> files.put("term.yaml", text));
@@ -142,7 +126,7 @@ public enum PlatformKit {
 
     /** The file's text with LF line endings, which shells require, even if the project was checked out with CRLF. */
     private String text(KitFile kitFile) throws IOException {
-        String name = kitFile.resource().equals(KitFile.DOWNLOAD) ? KitFile.DOWNLOAD : id + "/" + kitFile.resource();
+        String name = kitFile.equals(KitFile.DOWNLOAD) ? kitFile.resource() : id + "/" + kitFile.resource();
         try (InputStream in = PlatformKit.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IOException("The program is incomplete: it has no " + name + ". Build it again.");
@@ -153,10 +137,6 @@ public enum PlatformKit {
 
     private record KitFile(String resource, String target) {
         /** The one file that all kits share. */
-        static final String DOWNLOAD = "get-quorumbook.sh";
-
-        static KitFile downloadScript(String folder) {
-            return new KitFile(DOWNLOAD, folder + DOWNLOAD);
-        }
+        static final KitFile DOWNLOAD = new KitFile("get-quorumbook.sh", "get-quorumbook.sh");
     }
 }

@@ -6,13 +6,7 @@ import java.util.Optional;
 /** The registry of result formats. */
 public final class Formats {
     private static final List<Format> ALL = List.of(
-            new NativeJson(),
-            new JUnitXml(),
-            new Gradescope(),
-            new GitHubClassroom(),
-            new Classroom50(),
-            new Exercism(),
-            new GradebookCsv());
+            new NativeJson(), new JUnitXml(), new Gradescope(), new Classroom50(), new Exercism(), new GradebookCsv());
 
     private Formats() {}
 

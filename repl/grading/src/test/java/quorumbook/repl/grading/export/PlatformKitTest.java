@@ -77,7 +77,7 @@ class PlatformKitTest {
 
     @Test
     void isFoundByName() {
-        assertThat(PlatformKit.names()).containsExactly("gradescope", "github-classroom", "classroom50", "ci");
+        assertThat(PlatformKit.names()).containsExactly("gradescope", "classroom50", "ci");
         assertThat(PlatformKit.named("gradescope")).hasValue(PlatformKit.GRADESCOPE);
         assertThat(PlatformKit.named("moodle")).isEmpty();
     }

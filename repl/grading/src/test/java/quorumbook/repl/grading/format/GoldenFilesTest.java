@@ -84,9 +84,7 @@ class GoldenFilesTest {
     private static String text(Written written) {
         StringBuilder text = new StringBuilder();
         written.files().forEach((name, content) -> {
-            String shown = name.endsWith("github-output")
-                    ? "(result.json in base64)\n"
-                    : name.endsWith(".html") ? page(content) : content;
+            String shown = name.endsWith(".html") ? page(content) : content;
             text.append("==== ").append(name).append(" ====\n").append(shown.replace("\r", "␍"));
         });
         return LONG_RUN.matcher(text)
