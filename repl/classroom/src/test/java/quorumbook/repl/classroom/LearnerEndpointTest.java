@@ -145,6 +145,19 @@ class LearnerEndpointTest {
     }
 
     @Test
+    void anOutdatedWorkbookIsToldToUpdateByARefusalThatItRetries() throws Exception {
+        String token = Secrets.create();
+        new ClassroomClient(teacher.invitation(), token).join("Ana");
+
+        HttpResponse<String> response =
+                send("PUT", "/v1/submissions/" + TREE, token, HttpRequest.BodyPublishers.ofString("work"));
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).startsWith("Your Quorumbook is too old for this class. Update it");
+        assertThat(teacher.submissions().resolve("Ana")).doesNotExist();
+    }
+
+    @Test
     void neitherAnUnknownTokenNorTheJoinCodeCanReadOrWriteWork() throws Exception {
         teacher.join("Ana").handIn(TREE, "Ana's work");
 

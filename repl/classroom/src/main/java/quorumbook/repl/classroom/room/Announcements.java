@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import quorumbook.repl.classroom.protocol.Inbox;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.classroom.protocol.SafeText;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The teacher's messages to the class, and answers to single learners. A request that waits for the next message blocks no thread. */
 public final class Announcements {
@@ -32,18 +33,22 @@ public final class Announcements {
     private final Set<Runnable> waitingRequests = ConcurrentHashMap.newKeySet();
     private volatile Content content;
 
-    /** The stored file. {@code answers} is keyed by the id of a workbook, and is absent in the files of earlier releases. */
-    record Content(List<Inbox.Message> messages, Optional<Map<Integer, List<Inbox.Message>>> answers) {
-        Map<Integer, List<Inbox.Message>> byWorkbook() {
-            return answers.orElse(Map.of());
-        }
-    }
+    /** The stored file. {@code answers} is keyed by the id of a workbook. */
+    record Content(List<Inbox.Message> messages, Map<Integer, List<Inbox.Message>> answers) {}
 
     public Announcements(ClassFolder folder, InstantSource clock) throws IOException {
         this.file = folder.messages();
         this.clock = clock;
-        this.content =
-                Files.exists(file) ? Json.readFile(file, Content.class) : new Content(List.of(), Optional.empty());
+        this.content = Files.exists(file)
+                ? Json.readFile(file, Content.class, Announcements::migrate)
+                : new Content(List.of(), Map.of());
+    }
+
+    /** The file of a class in which the teacher has never answered may lack {@code answers}. */
+    private static void migrate(ObjectNode file) {
+        if (!file.hasNonNull("answers")) {
+            file.putObject("answers");
+        }
     }
 
     /** @throws IllegalArgumentException with a message for the teacher, if the text is empty or too long */
@@ -62,12 +67,12 @@ public final class Announcements {
     }
 
     private void sendTo(ClassRow learner, String typedText, Optional<Boolean> handRaised) throws IOException {
-        Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.byWorkbook());
+        Map<Integer, List<Inbox.Message>> answers = new HashMap<>(content.answers());
         for (Learner workbook : learner.workbooks()) {
             int id = workbook.identity().id();
             answers.put(id, appended(answers.getOrDefault(id, List.of()), typedText, handRaised));
         }
-        store(new Content(content.messages(), Optional.of(answers)));
+        store(new Content(content.messages(), answers));
     }
 
     private List<Inbox.Message> appended(List<Inbox.Message> earlier, String typedText, Optional<Boolean> handRaised) {
@@ -77,7 +82,7 @@ public final class Announcements {
         }
         int lastId = Stream.concat(
                         content.messages().stream(),
-                        content.byWorkbook().values().stream().flatMap(List::stream))
+                        content.answers().values().stream().flatMap(List::stream))
                 .mapToInt(Inbox.Message::id)
                 .max()
                 .orElse(0);
@@ -103,7 +108,7 @@ public final class Announcements {
         Instant oldest = clock.instant().minus(LIFETIME);
         return new Inbox(Stream.concat(
                         now.messages().stream().filter(each -> each.sent().isAfter(oldest)),
-                        now.byWorkbook().getOrDefault(workbook, List.of()).stream())
+                        now.answers().getOrDefault(workbook, List.of()).stream())
                 .filter(each -> each.id() > id)
                 .sorted(Comparator.comparingInt(Inbox.Message::id))
                 .toList());

@@ -15,7 +15,7 @@ import quorumbook.repl.grading.intake.Arrival;
 record ArrivalLog(List<Received> versions) {
 
     /**
-     * @param time empty for a file that an earlier release or the teacher stored without an arrival time
+     * @param time empty for a file whose arrival was not recorded, such as one that the teacher has put there
      * @param firstSent present if the workbook could not deliver the version at once
      */
     record Received(String exercise, String sha256, Optional<Instant> time, Optional<FirstSent> firstSent) {

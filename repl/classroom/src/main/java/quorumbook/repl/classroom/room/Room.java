@@ -32,7 +32,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.file.Sha256;
 
-/** The learners of a class. When a method returns, its change is on the disk. Thread-safe. */
+/** The learners of a class. When a method returns, its change is on the disk, except for the time of a workbook's last request. Thread-safe. */
 public final class Room {
     private final ClassFolder folder;
     private final Curriculum curriculum;
@@ -265,13 +265,7 @@ public final class Room {
                     .digest(member.identity(), exercise)
                     .ifPresent(digest -> handIns.put(exercise.id(), digest));
         }
-        return new Welcome(
-                rowOf(member).name(),
-                exercises,
-                curriculum.mistakeDigests(),
-                Optional.of(dueDates),
-                Optional.of(true),
-                Optional.of(handIns));
+        return new Welcome(rowOf(member).name(), exercises, curriculum.mistakeDigests(), dueDates, handIns);
     }
 
     public Feedback feedback(Member member) {

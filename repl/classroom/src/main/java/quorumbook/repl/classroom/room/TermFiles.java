@@ -44,8 +44,8 @@ public final class TermFiles {
                     assignment.exercises(),
                     due,
                     rubric.map(points -> worth(assignment.exercises(), points)),
-                    Optional.of(due.isAfter(assignment.due().toInstant())),
-                    Optional.of(HandInTimes.of(room.arrivals(row), assignment.exercises(), due)));
+                    due.isAfter(assignment.due().toInstant()),
+                    HandInTimes.of(room.arrivals(row), assignment.exercises(), due));
         }
     }
 

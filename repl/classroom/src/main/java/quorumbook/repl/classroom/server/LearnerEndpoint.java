@@ -47,6 +47,12 @@ record LearnerEndpoint(
     private static final Duration DISCARD_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     void install(JavalinConfig config) {
+        config.routes.before(Endpoints.OUTDATED, request -> {
+            // A workbook keeps its membership and its unsent work only if the refusal is temporary.
+            throw new RefusedException(
+                    RefusedException.UNAVAILABLE,
+                    "Your Quorumbook is too old for this class. Update it and start it again, and your unsent work is handed in then.");
+        });
         config.routes.post(Endpoints.JOIN, request -> {
             access.checkJoin(request.ip(), bearer(request));
             respond(request, welcome(access.requireWithinRateLimit(room.join(read(request, JoinRequest.class)))));

@@ -106,7 +106,7 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
 
     private static List<Note> notes(DueDate date, Assignment assignment) {
         List<Note> notes = new ArrayList<>();
-        if (date.extended().orElse(false)) {
+        if (date.extended()) {
             ZonedDateTime due = date.due().atZone(assignment.due().getZone());
             notes.add(new Note(
                     "extension",
@@ -115,7 +115,6 @@ public record Grid(Optional<Assignment> assignment, String chapter, List<Column>
         }
         Map<Timing, List<String>> exercises = new EnumMap<>(Timing.class);
         date.handedIn()
-                .orElse(Map.of())
                 .forEach((id, timing) -> exercises
                         .computeIfAbsent(timing, any -> new ArrayList<>())
                         .add(id));

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static quorumbook.repl.classroom.Fixtures.TREE;
 import static quorumbook.repl.classroom.Fixtures.eventuallyContains;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +28,10 @@ import quorumbook.repl.classroom.LocalClass;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.net.tls.Pin;
+import quorumbook.repl.net.tls.ServerIdentity;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.testing.Checkout;
+import tools.jackson.databind.json.JsonMapper;
 
 class ClassroomLinkTest {
     @TempDir
@@ -277,10 +282,10 @@ class ClassroomLinkTest {
         first.update(
                 atStart,
                 each -> each.withOutbox(outbox ->
-                        outbox.without(atStart.outbox().handIns().get(0)).with(acks)));
+                        outbox.without(atStart.unsent().handIns().get(0)).with(acks)));
         Membership updated = second.update(atStart, each -> each.withLastMessage(4));
 
-        assertThat(updated.outbox().handIns()).containsExactly(acks);
+        assertThat(updated.unsent().handIns()).containsExactly(acks);
         assertThat(first.all()).containsExactly(updated);
     }
 
@@ -300,7 +305,7 @@ class ClassroomLinkTest {
                         "made-up-token-of-the-fixture",
                         Membership.State.LEFT,
                         3,
-                        Optional.of(Outbox.EMPTY.with(new Outbox.HandIn(TREE, "zk ls /\n", false, Optional.empty()))));
+                        Outbox.EMPTY.with(new Outbox.HandIn(TREE, "zk ls /\n", false, Optional.empty())));
     }
 
     @Test
@@ -313,7 +318,7 @@ class ClassroomLinkTest {
         assertThat(link.mayHaveHandedIn("kafka/acks")).isFalse();
         link.close();
 
-        Files.writeString(file(), Files.readString(file()).replaceAll(",\\s*\"handedIn\"[^]]*]", ""));
+        storeAsEarlierRelease("\"outbox\": {}");
         teacher.close();
         startWorkbook();
         assertThat(link.mayHaveHandedIn("kafka/acks")).isTrue();
@@ -323,6 +328,68 @@ class ClassroomLinkTest {
 
         assertThat(link.mayHaveHandedIn("kafka/acks")).isFalse();
         assertThat(screen.text()).doesNotContain("not saved");
+    }
+
+    /** Replaces the file by one with the same membership, and these fields of an earlier release. */
+    private void storeAsEarlierRelease(String fields) throws IOException {
+        Membership joined =
+                new MembershipFile(Optional.of(file()), screen).all().get(0);
+        Files.writeString(file(), """
+            {"version": 1, "classes": [{"invitation": "%s", "name": "Ana", "token": "%s", "state": "JOINED", "lastMessage": 0, %s}]}
+            """.formatted(joined.invitation(), joined.token(), fields));
+    }
+
+    @Test
+    void workThatAnEarlierReleaseHasQueuedArrivesAndReplacesOnlyWhatItMay() throws Exception {
+        join();
+        expect(link.handIn(Map.of(TREE, "pass"), Set.of()), "Handed in");
+        link.close();
+        storeAsEarlierRelease("""
+            "outbox": {"zookeeper/tree": "fail", "zookeeper/acl": "work"}, "onlyIfNew": ["zookeeper/tree"], "dueDates": null""");
+
+        startWorkbook();
+
+        eventuallyContains(screen::text, "Handed in: zookeeper/acl.");
+        assertThat(teacher.submissions().resolve("Ana/zookeeper/acl.jsh")).hasContent("work");
+        assertThat(teacher.submissions().resolve("Ana/zookeeper/tree.jsh")).hasContent("pass");
+    }
+
+    @Test
+    void aClassWithoutThisProtocolMustBeUpdatedAndGetsTheWorkThen() throws Exception {
+        join();
+        link.leave();
+        Invitation current = teacher.invitation();
+        HttpsServer older = serverWithoutPaths();
+        try {
+            int port = older.getAddress().getPort();
+            link.join(new Invitation(current.host(), port, current.pin(), current.joinCode()), "Ana");
+            eventuallyContains(link::status, "Ask your teacher to update it");
+            link.handIn(Map.of(TREE, "work"), Set.of());
+            link.close();
+        } finally {
+            older.stop(0);
+        }
+        startWorkbook();
+
+        link.join(current, "Ana");
+
+        eventuallyContains(screen::text, "Handed in: zookeeper/tree.");
+    }
+
+    /** Has the certificate of the class, and answers every request with status 404. */
+    private HttpsServer serverWithoutPaths() throws IOException, InterruptedException {
+        Path keys = folder.resolve("class/private");
+        String password = JsonMapper.shared()
+                .readTree(keys.resolve("settings.json"))
+                .path("keyStorePassword")
+                .asString();
+        HttpsServer server =
+                HttpsServer.create(new InetSocketAddress(teacher.invitation().host(), 0), 0);
+        server.setHttpsConfigurator(
+                new HttpsConfigurator(ServerIdentity.loadOrCreate(keys.resolve("server.p12"), password)
+                        .serverContext()));
+        server.start();
+        return server;
     }
 
     @Test

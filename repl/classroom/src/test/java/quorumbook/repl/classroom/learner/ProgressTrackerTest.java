@@ -8,7 +8,6 @@ import static quorumbook.repl.testing.Checkout.BOOK;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +34,8 @@ class ProgressTrackerTest {
             "Ana",
             List.of(TREE),
             Set.copyOf(Fixtures.COURSE.exercise(TREE).orElseThrow().mistakes().keySet()),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+            List.of(),
+            Map.of());
 
     private final ProgressTracker tracker = new ProgressTracker();
 

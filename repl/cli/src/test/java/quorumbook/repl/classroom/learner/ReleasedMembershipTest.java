@@ -2,13 +2,10 @@ package quorumbook.repl.classroom.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import quorumbook.repl.classroom.protocol.DueDate;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.page.CapturingScreen;
 
 /** Commit 23eb7738 wrote this data folder. Never regenerate it: users have such files. */
@@ -17,16 +14,15 @@ class ReleasedMembershipTest {
             Path.of(System.getProperty("quorumbook.home"), "repl/cli/src/test/resources/released/23eb7738/data");
 
     @Test
-    void theWorkbookKnowsWhatTheClassHasStoredAndWhatItIsWorth() throws IOException {
+    void theWorkbookKnowsThatItHasHandedInAndWhatTheWorkIsWorth() {
         Membership ana = new MembershipFile(Optional.of(DATA.resolve("classes.json")), new CapturingScreen())
                 .all()
                 .get(0);
 
-        assertThat(ana.stored().orElseThrow())
-                .containsEntry(
-                        "zookeeper/tree", Sha256.of(Files.readString(DATA.resolve("solutions/zookeeper/tree.jsh"))));
-        assertThat(ana.dueDates().orElseThrow().get(0).worthOf("zookeeper/tree"))
-                .contains(new DueDate.Worth("5", false));
+        assertThat(ana.accepted()).isTrue();
+        assertThat(ana.mayHaveHandedIn("zookeeper/tree")).isTrue();
+        assertThat(ana.stored()).as("digests of other lines than today's").isEmpty();
+        assertThat(ana.dueDates().get(0).worthOf("zookeeper/tree")).contains(new DueDate.Worth("5", false));
     }
 
     @Test

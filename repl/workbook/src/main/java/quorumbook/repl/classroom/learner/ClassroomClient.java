@@ -95,13 +95,7 @@ public final class ClassroomClient {
     }
 
     public Feedback feedback() throws IOException, InterruptedException {
-        try {
-            return Json.decode(call("GET", Endpoints.FEEDBACK, EMPTY), Feedback.class);
-        } catch (RefusedException e) {
-            throw e.status() == RefusedException.NOT_FOUND
-                    ? new RefusedException(e.status(), "Your teacher's version of Quorumbook cannot send feedback.")
-                    : e;
-        }
+        return Json.decode(call("GET", Endpoints.FEEDBACK, EMPTY), Feedback.class);
     }
 
     /** Starts a long poll for the messages after that id. */
@@ -161,6 +155,12 @@ public final class ClassroomClient {
             throws IOException, InterruptedException {
         try {
             HttpResponse<byte[]> response = pending.get();
+            if (response.statusCode() == RefusedException.NOT_FOUND) {
+                // The class lacks the paths of this protocol. A temporary refusal keeps the membership and the outbox.
+                throw new RefusedException(
+                        RefusedException.UNAVAILABLE,
+                        "The class runs a Quorumbook that is too old for this workbook. Ask your teacher to update it; your unsent work is kept.");
+            }
             if (response.statusCode() != 200) {
                 String reason = SafeText.line(reason(response), Limits.MESSAGE_LENGTH);
                 throw new RefusedException(
@@ -177,7 +177,7 @@ public final class ClassroomClient {
         }
     }
 
-    /** The reason for a refusal. Servers of earlier releases send it as plain text. */
+    /** The reason for a refusal. The web server's own errors come as plain text. */
     private static String reason(HttpResponse<byte[]> refusal) throws IOException {
         return refusal.headers().firstValue("Content-Type").orElse("").startsWith(Refusal.MEDIA_TYPE)
                 ? Json.decode(refusal.body(), Refusal.class).reason()

@@ -10,18 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.attempt.PromptVerdict;
-import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.classroom.learner.Membership.State;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.HelpRequest;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.protocol.RefusedException;
-import quorumbook.repl.file.AnswerNote;
-import quorumbook.repl.file.Sha256;
+import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.net.tls.PinnedTrust;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
@@ -142,10 +138,10 @@ public final class ClassroomLink implements AutoCloseable {
         Connection connection =
                 new Connection(membership, file, progress, screen, hasExercise, clock, latestConnection);
         latestConnection = Optional.of(connection);
-        if (!membership.outbox().handIns().isEmpty()) {
+        if (!membership.unsent().handIns().isEmpty()) {
             showWhenDone(connection.handIn(Map.of(), Set.of()));
         }
-        membership.outbox().questions().forEach(question -> showWhenDone(connection.raiseHand(question)));
+        membership.unsent().questions().forEach(question -> showWhenDone(connection.raiseHand(question)));
         return connection.start();
     }
 
@@ -167,7 +163,7 @@ public final class ClassroomLink implements AutoCloseable {
         Outcome left = Outcome.done(Texts.of(
                 "You have left the class at {0}. Nothing more is shared with it; your teacher keeps what was sent.",
                 connection.address()));
-        Outbox outbox = connection.membership().outbox();
+        Outbox outbox = connection.membership().unsent();
         if (!outbox.questions().isEmpty()) {
             left = left.withWarning(
                     "Your question has not reached the class. It is sent if you join that class again.");
@@ -212,35 +208,23 @@ public final class ClassroomLink implements AutoCloseable {
 
     /** The due dates that the server sent last. Never blocks. */
     public List<DueDate> lastDueDates() {
-        return activeConnection().flatMap(each -> each.membership().dueDates()).orElse(List.of());
+        return activeConnection().map(each -> each.membership().dueDates()).orElse(List.of());
     }
 
     /** Whether the server had stored this text at its last response. Empty if no stored text is known for the exercise. */
     public Optional<Boolean> hasStored(String exercise, String text) {
-        String withoutVerdict = PromptVerdict.removedFrom(text);
-        // Up to 1.9.0, the digest included Quorumbook's generated comment lines, so try such variants too.
-        List<String> forms = List.of(
-                Submission.withoutGeneratedComments(text),
-                text,
-                withoutVerdict,
-                withoutVerdict + new PromptVerdict(false, List.of(), List.of()).line());
-        return Optional.ofNullable(storedDigests().get(exercise))
-                .map(digest -> forms.stream()
-                        .flatMap(form ->
-                                Stream.of(form, form.replace(AnswerNote.OPENED.line(), AnswerNote.NOT_OPENED.line())))
-                        .map(Sha256::of)
-                        .anyMatch(digest::equals));
+        return Optional.ofNullable(storedDigests().get(exercise)).map(Welcome.digest(text)::equals);
     }
 
     public boolean isQueued(String exercise) {
-        return requireConnection().membership().outbox().exercises().contains(exercise);
+        return requireConnection().membership().unsent().exercises().contains(exercise);
     }
 
     /** Whether this work is the latest version that waits to be sent. */
     public boolean isQueued(String exercise, String text) {
         return requireConnection()
                 .membership()
-                .outbox()
+                .unsent()
                 .sameAsLatest(exercise, text)
                 .isPresent();
     }
@@ -251,24 +235,23 @@ public final class ClassroomLink implements AutoCloseable {
     }
 
     private Map<String, String> storedDigests() {
+        return savedMembership().flatMap(Membership::stored).orElse(Map.of());
+    }
+
+    /** The membership as the file has it, with what another workbook has handed in. */
+    private Optional<Membership> savedMembership() {
         return activeConnection()
                 .flatMap(own -> file.all().stream()
                         .filter(each -> each.token().equals(own.membership().token()))
-                        .findFirst())
-                .flatMap(Membership::stored)
-                .orElse(Map.of());
+                        .findFirst());
     }
 
     /** Whether handing in that exercise could replace an earlier version. It needs no connection. */
     public boolean mayHaveHandedIn(String exercise) {
-        Connection connection = requireConnection();
-        if (storedExercises().contains(exercise) || isQueued(exercise)) {
-            return true;
-        }
-        // An old or disconnected server has not listed its hand-ins. Then use the locally stored list.
-        String token = connection.membership().token();
-        return !connection.listsHandIns()
-                && file.all().stream().anyMatch(each -> each.token().equals(token) && each.mayHaveHandedIn(exercise));
+        return isQueued(exercise)
+                || savedMembership()
+                        .filter(each -> each.mayHaveHandedIn(exercise))
+                        .isPresent();
     }
 
     /**
@@ -338,7 +321,7 @@ public final class ClassroomLink implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
             connection.stop();
-            Outbox outbox = connection.membership().outbox();
+            Outbox outbox = connection.membership().unsent();
             if (screen.isAttended() && !outbox.questions().isEmpty()) {
                 screen.show(Page.of(Span.warning(
                         "Your question has not reached the class yet. Quorumbook tries again when you start it.")));

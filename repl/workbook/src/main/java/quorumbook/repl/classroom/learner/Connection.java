@@ -3,7 +3,6 @@ package quorumbook.repl.classroom.learner;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -55,13 +54,11 @@ final class Connection {
     private volatile boolean stopped;
     private volatile boolean connected;
     private volatile boolean idle;
-    private volatile boolean listsHandIns;
     private volatile Optional<String> problem = Optional.empty();
 
     // Only the connection's thread uses these.
     private final Backoff backoff = new Backoff();
     private boolean firstUpdate = true;
-    private boolean showsPrograms;
 
     private record Job(Request request, CompletableFuture<Outcome> outcome) {}
 
@@ -127,11 +124,6 @@ final class Connection {
         return connected;
     }
 
-    /** Whether the server has reported which hand-ins it has stored. */
-    boolean listsHandIns() {
-        return listsHandIns;
-    }
-
     /** Why the last attempt to connect or send failed; empty while the connection works, or before the first failure. */
     Optional<String> problem() {
         return problem;
@@ -146,7 +138,7 @@ final class Connection {
     CompletableFuture<Outcome> raiseHand(HelpRequest question) {
         updateOutbox(outbox -> outbox.without(question).with(question));
         return queue(client -> {
-            Outcome outcome = outcomeOf(any -> new HelpRequestSender(question).send(client, showsPrograms), client);
+            Outcome outcome = outcomeOf(new HelpRequestSender(question)::send, client);
             updateOutbox(outbox -> outbox.without(question));
             return outcome;
         });
@@ -173,12 +165,8 @@ final class Connection {
 
     private void applyWelcome(Welcome welcome) {
         nameInClass = SafeText.line(welcome.name(), 2 * Limits.NAME_LENGTH);
-        if (!welcome.dueDates().equals(membership.dueDates())) {
-            update(current -> current.withDueDates(welcome.dueDates()));
-        }
         // Another computer with a copy of the data folder, or the teacher, may have changed the hand-ins on the server.
-        welcome.handIns().ifPresent(digests -> update(current -> current.withStored(digests)));
-        listsHandIns = welcome.handIns().isPresent();
+        update(current -> current.welcomed(welcome));
     }
 
     /** Queues the submissions for sending. They are saved first, so that the workbook's next start sends them if this run cannot. */
@@ -193,7 +181,7 @@ final class Connection {
         return queue(client -> {
             sendHandIns(client, report);
             applyWelcome(client.reconnect());
-            return report.outcome(membership.dueDates().orElse(List.of()));
+            return report.outcome(membership.dueDates());
         });
     }
 
@@ -201,7 +189,7 @@ final class Connection {
         // Reload the outbox. Another workbook may have sent or replaced a submission, and an older version must not
         // overwrite that.
         update(UnaryOperator.identity());
-        for (Outbox.HandIn each : membership.outbox().handIns()) {
+        for (Outbox.HandIn each : membership.unsent().handIns()) {
             Duration waited = each.firstSent()
                     .map(sent -> Duration.between(sent, clock.instant()))
                     .orElse(Duration.ZERO);
@@ -316,7 +304,6 @@ final class Connection {
             update(current -> current.withState(State.JOINED));
         }
         applyWelcome(welcome);
-        showsPrograms = welcome.showsPrograms().orElse(false);
         progress.resendAll();
         idle = false;
         connected = true;

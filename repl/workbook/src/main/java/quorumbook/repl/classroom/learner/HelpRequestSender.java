@@ -41,29 +41,8 @@ record HelpRequestSender(HelpRequest request) {
                 .orElse(" Your teacher can read your program. To add a failing case, type /check and ask again.");
     }
 
-    Outcome send(ClassroomClient client, boolean classShowsPrograms) throws IOException, InterruptedException {
-        if (request.program().isPresent() && !classShowsPrograms) {
-            client.raiseHand(new HelpRequest(
-                    request.question(), asLines(request.program().get())));
-            return handRaisedOutcome("")
-                    .withWarning(Texts.of(
-                            "Your teacher has an earlier version of Quorumbook. It shows only {0} lines: the end of your program, and what is wrong with it.",
-                            Limits.SHARED_LINES));
-        }
+    Outcome send(ClassroomClient client) throws IOException, InterruptedException {
         client.raiseHand(request);
-        return handRaisedOutcome(description());
-    }
-
-    private static Outcome handRaisedOutcome(String sharedDescription) {
-        return Outcome.done(Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", sharedDescription));
-    }
-
-    private static List<String> asLines(SharedProgram program) {
-        List<String> lines = new ArrayList<>(
-                program.text().lines().filter(line -> !line.isBlank()).toList());
-        program.errors().forEach(error -> lines.add("// " + error.line() + ": " + error.message()));
-        program.failure()
-                .ifPresent(failure -> lines.addAll(List.of("// " + failure.headline(), "// " + failure.actual())));
-        return lines;
+        return Outcome.done(Texts.of("Your hand is raised.{0} /ask --cancel lowers it.", description()));
     }
 }

@@ -19,9 +19,9 @@ record JoinAttempt(MembershipFile file, Invitation invitation, String name) {
 
     /** The memberships to which the teacher may have given this name. Empty if the class has accepted the name before. */
     List<Membership> possiblyRenamed() {
-        return byName().wasAccepted()
+        return byName().accepted()
                 ? List.of()
-                : inThisClass().stream().filter(Membership::wasAccepted).toList();
+                : inThisClass().stream().filter(Membership::accepted).toList();
     }
 
     private List<Membership> inThisClass() {

@@ -4,8 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Invitation;
@@ -17,10 +15,9 @@ import quorumbook.repl.net.http.Secrets;
  *
  * @param name as the learner typed it
  * @param lastMessage the id of the teacher's last message that was shown
- * @param unsent absent if an earlier release stored the membership
- * @param handedIn the exercises that were ever in the outbox; absent if the membership was stored by a release that did not record them
+ * @param accepted whether the class has ever answered
  * @param dueDates as the server last sent them, so that they can be shown while the server is not running
- * @param stored by exercise, the last known {@link Welcome#digest} of the work on the server; earlier releases did not record it
+ * @param stored by exercise, the last known {@link Welcome#digest} of the work on the server; absent if nothing is known about that work
  */
 record Membership(
         String invitation,
@@ -28,9 +25,9 @@ record Membership(
         String token,
         State state,
         int lastMessage,
-        Optional<Outbox> unsent,
-        Optional<Set<String>> handedIn,
-        Optional<List<DueDate>> dueDates,
+        Outbox unsent,
+        boolean accepted,
+        List<DueDate> dueDates,
         Optional<Map<String, String>> stored) {
     Membership {
         invitation = Invitation.parse(invitation).toString();
@@ -50,10 +47,10 @@ record Membership(
                 Secrets.create(),
                 State.LEFT,
                 0,
-                Optional.empty(),
-                Optional.of(Set.of()),
-                Optional.empty(),
-                Optional.empty());
+                Outbox.EMPTY,
+                false,
+                List.of(),
+                Optional.of(Map.of()));
     }
 
     /** A class is identified by its certificate's pin, because its address may change. */
@@ -61,58 +58,46 @@ record Membership(
         return Invitation.parse(invitation).pin().equals(other.pin());
     }
 
-    /** Whether the class has ever answered. Earlier releases stored less of the answer, and did not record hand-ins. */
-    boolean wasAccepted() {
-        return stored.isPresent() || dueDates.isPresent() || handedIn.isEmpty();
-    }
-
-    Outbox outbox() {
-        return unsent.orElse(Outbox.EMPTY);
-    }
-
     Membership joiningAt(Invitation current) {
         return new Membership(
-                current.toString(), name, token, State.JOINING, lastMessage, unsent, handedIn, dueDates, stored);
+                current.toString(), name, token, State.JOINING, lastMessage, unsent, accepted, dueDates, stored);
     }
 
     Membership withState(State next) {
-        return new Membership(invitation, name, token, next, lastMessage, unsent, handedIn, dueDates, stored);
+        return new Membership(invitation, name, token, next, lastMessage, unsent, accepted, dueDates, stored);
     }
 
-    Membership withDueDates(Optional<List<DueDate>> next) {
-        return new Membership(invitation, name, token, state, lastMessage, unsent, handedIn, next, stored);
+    Membership welcomed(Welcome welcome) {
+        return new Membership(
+                invitation,
+                name,
+                token,
+                state,
+                lastMessage,
+                unsent,
+                true,
+                welcome.dueDates(),
+                Optional.of(welcome.handIns()));
     }
 
     Membership withLastMessage(int id) {
-        return new Membership(invitation, name, token, state, id, unsent, handedIn, dueDates, stored);
+        return new Membership(invitation, name, token, state, id, unsent, accepted, dueDates, stored);
     }
 
     Membership withOutbox(UnaryOperator<Outbox> change) {
-        Outbox next = change.apply(outbox());
         return new Membership(
-                        invitation, name, token, state, lastMessage, Optional.of(next), handedIn, dueDates, stored)
-                .withHandedIn(next.exercises());
-    }
-
-    Membership withHandedIn(Set<String> exercises) {
-        Set<String> all = new TreeSet<>(exercises);
-        handedIn.ifPresent(all::addAll);
-        return new Membership(
-                invitation, name, token, state, lastMessage, unsent, handedIn.map(recorded -> all), dueDates, stored);
+                invitation, name, token, state, lastMessage, change.apply(unsent), accepted, dueDates, stored);
     }
 
     Membership withStored(String exercise, String text) {
         Map<String, String> next = new HashMap<>(stored.orElse(Map.of()));
         next.put(exercise, Welcome.digest(text));
-        return withStored(next);
-    }
-
-    Membership withStored(Map<String, String> digests) {
         return new Membership(
-                invitation, name, token, state, lastMessage, unsent, handedIn, dueDates, Optional.of(digests));
+                invitation, name, token, state, lastMessage, unsent, accepted, dueDates, Optional.of(next));
     }
 
     boolean mayHaveHandedIn(String exercise) {
-        return handedIn.map(all -> all.contains(exercise)).orElse(true);
+        return unsent.exercises().contains(exercise)
+                || stored.map(all -> all.containsKey(exercise)).orElse(true);
     }
 }

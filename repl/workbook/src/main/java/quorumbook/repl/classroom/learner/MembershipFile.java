@@ -5,15 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.Json;
 import quorumbook.repl.file.FolderLock;
-import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -38,20 +35,6 @@ final class MembershipFile {
     record Content(List<Membership> classes) {
         Content {
             classes = List.copyOf(classes);
-        }
-    }
-
-    /** The same file, with the fields in which releases up to 1.12.0 stored what was not sent. */
-    record EarlierContent(List<EarlierOutbox> classes) {}
-
-    record EarlierOutbox(Optional<Map<String, String>> outbox, Optional<Set<String>> onlyIfNew) {
-        Outbox addTo(Outbox others) {
-            Outbox all = others;
-            for (Map.Entry<String, String> each : outbox.orElse(Map.of()).entrySet()) {
-                boolean isConditional = onlyIfNew.orElse(Set.of()).contains(each.getKey());
-                all = all.with(new Outbox.HandIn(each.getKey(), each.getValue(), isConditional, Optional.empty()));
-            }
-            return all;
         }
     }
 
@@ -98,7 +81,7 @@ final class MembershipFile {
             warn(e);
         }
         Outbox storedOutbox =
-                find(cachedMemberships, membership).orElse(changed).outbox();
+                find(cachedMemberships, membership).orElse(changed).unsent();
         return changed.withOutbox(own -> storedOutbox);
     }
 
@@ -112,23 +95,14 @@ final class MembershipFile {
         if (file.isEmpty() || !Files.exists(file.get())) {
             return Optional.empty();
         }
-        byte[] json = StoredFile.bytes(file.get());
-        List<Membership> stored =
-                new ArrayList<>(Json.readFile(file.get(), json, Content.class).classes());
-        List<EarlierOutbox> earlier =
-                Json.readFile(file.get(), json, EarlierContent.class).classes();
-        for (int index = 0; index < stored.size(); index++) {
-            stored.set(index, stored.get(index).withOutbox(earlier.get(index)::addTo));
-        }
-        return Optional.of(stored);
+        return Optional.of(Json.readFile(file.get(), Content.class, MembershipMigration::apply)
+                .classes());
     }
 
     private static List<Membership> withReplaced(List<Membership> memberships, Membership latest) {
         List<Membership> next = new ArrayList<>(memberships);
         next.removeIf(each -> each.token().equals(latest.token()));
-        // Another workbook with the same membership may have handed in meanwhile.
-        next.add(latest.withHandedIn(
-                find(memberships, latest).flatMap(Membership::handedIn).orElse(Set.of())));
+        next.add(latest);
         return next;
     }
 

@@ -19,7 +19,7 @@ record Outbox(List<HandIn> handIns, List<HelpRequest> questions) {
 
     /**
      * @param onlyIfNew whether the text must not replace different work on the server
-     * @param firstSent by this computer's clock; absent if an earlier release queued the text
+     * @param firstSent by this computer's clock; absent if the time was not recorded
      */
     record HandIn(String exercise, String text, boolean onlyIfNew, Optional<Instant> firstSent) {}
 

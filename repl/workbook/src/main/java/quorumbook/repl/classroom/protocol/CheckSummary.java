@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param mistake the digest that identifies the learner's mistake, if it is in {@link Welcome#knownMistakes}
  */
 public record CheckSummary(Result result, int achieved, List<String> failed, Optional<String> mistake) {
-    /** A pseudo id in the list of failed checks. A server of an earlier release drops the id, but still counts the failure. */
+    /** A pseudo id in the list of failed checks. */
     public static final String DOES_NOT_COMPILE = "does-not-compile";
 
     public static final CheckSummary NOT_COMPILED =

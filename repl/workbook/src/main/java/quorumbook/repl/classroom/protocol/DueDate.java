@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An assignment with its due time for one learner, including any extension. The constructor sanitises the text for display.
  *
  * @param worth each exercise's points, and whether full points need the extended check; absent unless the assignments have a rubric
- * @param extended whether {@code due} is an extension; absent in an earlier release, like {@code handedIn}
+ * @param extended whether {@code due} is an extension
  * @param handedIn the exercises that the class has from any workbook of the learner's row
  */
 public record DueDate(
@@ -17,8 +18,8 @@ public record DueDate(
         List<String> exercises,
         Instant due,
         Optional<Map<String, Worth>> worth,
-        Optional<Boolean> extended,
-        Optional<Map<String, Timing>> handedIn) {
+        boolean extended,
+        Map<String, Timing> handedIn) {
     public DueDate {
         assignment = SafeText.line(assignment, Limits.NAME_LENGTH);
         exercises = exercises.stream()
@@ -35,7 +36,7 @@ public record DueDate(
     /** Empty if nothing is handed in for the exercise in any of these assignments. */
     public static Optional<Timing> timingOf(String exercise, List<DueDate> dates) {
         return dates.stream()
-                .flatMap(date -> date.handedIn.map(all -> all.get(exercise)).stream())
+                .flatMap(date -> Stream.ofNullable(date.handedIn.get(exercise)))
                 .findFirst();
     }
 

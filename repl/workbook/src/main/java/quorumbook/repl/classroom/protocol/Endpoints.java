@@ -2,27 +2,28 @@ package quorumbook.repl.classroom.protocol;
 
 /**
  * The paths of the learners' endpoint. Each request has a bearer token: the join code for {@link #JOIN}, and the learner's token
- * otherwise. No path names a learner, so a request can only concern its sender.
+ * otherwise. No path names a learner, so a request can only concern its sender. Each path begins with the version of the protocol, and a
+ * class serves only its own.
  */
 public final class Endpoints {
     /** POST a {@link JoinRequest}; returns a {@link Welcome}. */
-    public static final String JOIN = "/v1/join";
+    public static final String JOIN = "/v2/join";
 
     /** GET returns a {@link Welcome}; DELETE leaves the class. */
-    public static final String MEMBERSHIP = "/v1/membership";
+    public static final String MEMBERSHIP = "/v2/membership";
 
     /** POST a {@link ProgressUpdate}. */
-    public static final String PROGRESS = "/v1/progress";
+    public static final String PROGRESS = "/v2/progress";
 
     /** PUT a {@link HelpRequest} to raise the hand; DELETE lowers it. */
-    public static final String HAND = "/v1/hand";
+    public static final String HAND = "/v2/hand";
 
     /** PUT the text of a submission, with the exercise's id appended to the path. */
-    public static final String SUBMISSIONS = "/v1/submissions/";
+    public static final String SUBMISSIONS = "/v2/submissions/";
 
     /**
      * A query parameter of {@link #SUBMISSIONS}, for work that has not passed its checks. With it, the server refuses the submission if it
-     * already has different work for that exercise. Servers up to 1.11.0 ignore the parameter.
+     * already has different work for that exercise.
      */
     public static final String ONLY_IF_NEW = "only-if-new";
 
@@ -33,10 +34,13 @@ public final class Endpoints {
     public static final String WAITED = "waited";
 
     /** GET with {@code ?after=ID} returns an {@link Inbox}, as a long poll. */
-    public static final String INBOX = "/v1/inbox";
+    public static final String INBOX = "/v2/inbox";
 
     /** GET returns the sender's {@link Feedback}. */
-    public static final String FEEDBACK = "/v1/feedback";
+    public static final String FEEDBACK = "/v2/feedback";
+
+    /** All paths of the protocol before this one. The class answers them by telling the learner to update. */
+    public static final String OUTDATED = "/v1/*";
 
     private Endpoints() {}
 }

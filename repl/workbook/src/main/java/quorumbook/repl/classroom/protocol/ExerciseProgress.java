@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param lastCheck empty if there was no {@code /check} since the workbook started
  * @param predictions the latest answer to each question, by the question's id
  * @param quizChoices the first answer to each question of {@code /quiz}, as the option's position in the lesson's file, from 1; absent if
- *     the sender is of an earlier release
+ *     the learner has answered none
  */
 public record ExerciseProgress(
         String exercise,

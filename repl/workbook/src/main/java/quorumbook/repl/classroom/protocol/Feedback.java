@@ -81,7 +81,7 @@ public record Feedback(List<GradedAssignment> assignments) implements Json.Trans
     /**
      * A check that has failed.
      *
-     * @param claim a headline that says what happened; earlier releases sent the check's claim here
+     * @param claim a headline that says what happened; in a file that an earlier release wrote, the check's claim
      * @param expected empty for a wrong prediction
      */
     public record FailedCheck(String id, Sentence claim, Sentence expected, Sentence actual) {

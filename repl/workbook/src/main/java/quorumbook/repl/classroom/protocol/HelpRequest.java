@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param question may be empty
  * @param lines the last typed lines, if the learner chose to share them
- * @param program absent if the learner shares no program, or if the sender is of an earlier release
+ * @param program absent if the learner shares no program
  */
 public record HelpRequest(String question, List<String> lines, Optional<SharedProgram> program)
         implements Json.Translatable {

@@ -2,6 +2,7 @@ package quorumbook.repl.classroom.protocol;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import quorumbook.labs.history.StoredTemplates;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.file.PrivateFiles;
@@ -54,11 +55,13 @@ public final class Json {
 
     /** @throws IOException with a message that names the file */
     public static <T extends Record> T readFile(Path file, Class<T> type) throws IOException {
-        return readFile(file, StoredFile.bytes(file), type);
+        return readFile(file, type, content -> {});
     }
 
-    /** Like {@link #readFile(Path, Class)}, for a file whose bytes the caller has read. */
-    public static <T extends Record> T readFile(Path file, byte[] json, Class<T> type) throws IOException {
+    /** @param migration changes the content of an earlier release into today's */
+    public static <T extends Record> T readFile(Path file, Class<T> type, Consumer<ObjectNode> migration)
+            throws IOException {
+        byte[] json = StoredFile.bytes(file);
         try {
             JsonNode content = parse(json);
             int version = content.path("version").asInt(0);
@@ -66,6 +69,7 @@ public final class Json {
                 throw new IOException(
                         Texts.of("it has version {0}, and this Quorumbook reads {1}", version, FILE_VERSION));
             }
+            migration.accept((ObjectNode) content);
             return convert(content, type);
         } catch (IOException e) {
             throw new IOException(Texts.of("{0} cannot be read: {1}", file, e.getMessage()), e);

@@ -2,7 +2,6 @@ package quorumbook.repl.classroom.protocol;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import quorumbook.repl.attempt.Submission;
 import quorumbook.repl.file.Sha256;
@@ -13,17 +12,14 @@ import quorumbook.repl.file.Sha256;
  * @param name the learner's name in the class, with a number if the name was taken
  * @param exercises the ids of the exercises of the teacher's course
  * @param knownMistakes the digests that identify the course's known wrong answers; a workbook reports only mistakes from this set
- * @param dueDates absent if the server is of an earlier release
- * @param showsPrograms absent if the server would ignore a {@link SharedProgram}
- * @param handIns by exercise, the {@link #digest} of the work that the server has from this workbook; absent in an earlier release
+ * @param handIns by exercise, the {@link #digest} of the work that the server has from this workbook
  */
 public record Welcome(
         String name,
         List<String> exercises,
         Set<String> knownMistakes,
-        Optional<List<DueDate>> dueDates,
-        Optional<Boolean> showsPrograms,
-        Optional<Map<String, String>> handIns) {
+        List<DueDate> dueDates,
+        Map<String, String> handIns) {
     public Welcome {
         exercises = List.copyOf(exercises);
         knownMistakes = Set.copyOf(knownMistakes);

@@ -43,7 +43,7 @@ final class DueDates {
         Page.Builder page = Page.builder().line(Span.title("Your class's assignments"));
         for (DueDate date : dates) {
             String due = DueTime.format(date.due().atZone(ZoneId.systemDefault()));
-            String time = date.extended().orElse(false) ? Message.of("{0} (your extension)", due) : due;
+            String time = date.extended() ? Message.of("{0} (your extension)", due) : due;
             page.indented(
                     2,
                     date.due().isAfter(now)
