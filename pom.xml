@@ -81,8 +81,9 @@
         <jgettext.version>0.15.1</jgettext.version>
         <!-- commons-compress needs it for the LZMA in 7z archives. -->
         <xz.version>1.13</xz.version>
-        <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8 or UTF-16. -->
-        <juniversalchardet.version>2.5.2</juniversalchardet.version>
+        <!-- Tells legacy text encodings apart; loaded only for files that are not UTF-8. -->
+        <tika.version>4.0.0</tika.version>
+        <commons-io.version>2.22.0</commons-io.version>
         <!-- Instruments the learner's classes for the fault search. -->
         <asm.version>9.11.1</asm.version>
         <jspecify.version>1.0.1</jspecify.version>
@@ -241,9 +242,27 @@
                 <version>${commons-compress.version}</version>
             </dependency>
             <dependency>
-                <groupId>com.github.albfernandez</groupId>
-                <artifactId>juniversalchardet</artifactId>
-                <version>${juniversalchardet.version}</version>
+                <!-- Tika needs a newer one than commons-compress and ZooKeeper bring. -->
+                <groupId>commons-io</groupId>
+                <artifactId>commons-io</artifactId>
+                <version>${commons-io.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.tika</groupId>
+                <artifactId>tika-encoding-detector-mojibuster</artifactId>
+                <version>${tika.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.tika</groupId>
+                <artifactId>tika-core</artifactId>
+                <version>${tika.version}</version>
+                <exclusions>
+                    <!-- Only for writing Markdown. -->
+                    <exclusion>
+                        <groupId>org.commonmark</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>org.apache.kafka</groupId>

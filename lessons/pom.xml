@@ -20,8 +20,12 @@
             <artifactId>commonmark-ext-gfm-tables</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.github.albfernandez</groupId>
-            <artifactId>juniversalchardet</artifactId>
+            <groupId>org.apache.tika</groupId>
+            <artifactId>tika-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.tika</groupId>
+            <artifactId>tika-encoding-detector-mojibuster</artifactId>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>

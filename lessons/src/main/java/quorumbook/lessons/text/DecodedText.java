@@ -1,16 +1,24 @@
 package quorumbook.lessons.text;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.apache.tika.detect.BOMDetector;
+import org.apache.tika.detect.CompositeEncodingDetector;
+import org.apache.tika.detect.EncodingDetector;
+import org.apache.tika.detect.EncodingResult;
+import org.apache.tika.io.TikaInputStream;
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.ml.chardetect.MojibusterEncodingDetector;
+import org.apache.tika.parser.ParseContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a text file, with the encoding that it was read in.
@@ -39,18 +47,17 @@ public record DecodedText(String text, Charset encoding) {
 
     /** Decodes without rejecting formats such as HTML or RTF. This is for data that is passed on unparsed. */
     public static DecodedText ofAnyFormat(byte[] bytes) throws NotTextException {
-        Optional<Charset> unicode = encodingFromByteOrderMark(bytes).or(() -> unmarkedUtf16(bytes));
-        Charset expected = unicode.orElse(UTF_8);
-        Optional<DecodedText> decoded = decodeStrictly(bytes, expected);
-        if (decoded.isEmpty() && unicode.isEmpty()) {
-            decoded = LegacyEncoding.decode(bytes);
+        // Almost every file is UTF-8, and loading the detector would delay each start by 0.4 s. Zero bytes are valid
+        // UTF-8, but usually mean UTF-16.
+        Optional<DecodedText> utf8 = decode(bytes, UTF_8);
+        if (utf8.filter(each -> each.text.indexOf('\0') < 0).isPresent()) {
+            return utf8.get();
         }
-        return decoded.orElseThrow(() -> undecodable(bytes, expected));
-    }
-
-    /** Returns an encoding that can decode all file names of a zip. {@code names} has one name per line. */
-    public static Charset encodingOfFileNames(byte[] names) {
-        return decodeStrictly(names, UTF_8).isPresent() ? UTF_8 : LegacyEncoding.ofFileNames(names);
+        Charset detected = Detector.encodingOf(bytes);
+        return decode(bytes, detected)
+                .filter(each -> each.text.indexOf('\0') < 0)
+                .or(() -> utf8)
+                .orElseThrow(() -> undecodable(bytes, detected));
     }
 
     /** Whether the encoding was guessed from the content. UTF-8 and UTF-16 are recognised reliably. */
@@ -59,7 +66,7 @@ public record DecodedText(String text, Charset encoding) {
     }
 
     /** Empty if any byte is invalid in that encoding. */
-    static Optional<DecodedText> decodeStrictly(byte[] bytes, Charset encoding) {
+    private static Optional<DecodedText> decode(byte[] bytes, Charset encoding) {
         try {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return Optional.of(new DecodedText(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text, encoding));
@@ -68,31 +75,24 @@ public record DecodedText(String text, Charset encoding) {
         }
     }
 
-    private static Optional<Charset> encodingFromByteOrderMark(byte[] bytes) {
-        if (startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)) {
-            return Optional.of(UTF_16);
-        }
-        return startsWith(bytes, 0xef, 0xbb, 0xbf) ? Optional.of(UTF_8) : Optional.empty();
-    }
+    /** A class of its own, so that the library and its model are loaded at their first use. */
+    private static final class Detector {
+        private static @Nullable EncodingDetector detector;
 
-    private static boolean startsWith(byte[] bytes, int... start) {
-        for (int at = 0; at < start.length; at++) {
-            if (at == bytes.length || bytes[at] != (byte) start[at]) {
-                return false;
+        static synchronized Charset encodingOf(byte[] bytes) {
+            try (TikaInputStream in = TikaInputStream.get(bytes)) {
+                if (detector == null) {
+                    detector =
+                            new CompositeEncodingDetector(List.of(new BOMDetector(), new MojibusterEncodingDetector()));
+                }
+                return detector.detect(in, new Metadata(), new ParseContext()).stream()
+                        .map(EncodingResult::getDecodeAs)
+                        .findFirst()
+                        .orElse(UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
-        return true;
-    }
-
-    /** In UTF-16 each ASCII character has one zero byte, always at even or always at odd positions. Other text has no zero bytes. */
-    private static Optional<Charset> unmarkedUtf16(byte[] bytes) {
-        int[] zeros = new int[2];
-        for (int at = 0; at < bytes.length; at++) {
-            zeros[at % 2] += bytes[at] == 0 ? 1 : 0;
-        }
-        int most = Math.max(zeros[0], zeros[1]);
-        boolean isUtf16 = most > 1 && most > bytes.length / 8 && most > 4 * Math.min(zeros[0], zeros[1]);
-        return isUtf16 ? Optional.of(zeros[0] > zeros[1] ? UTF_16BE : UTF_16LE) : Optional.empty();
     }
 
     private static NotTextException undecodable(byte[] bytes, Charset expected) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.Charset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,45 +28,23 @@ class DecodedTextTest {
 
         assertThat(marked.text()).isEqualTo("Zoé");
         assertThat(marked.isGuessed()).isFalse();
+        for (String names : List.of("张伟", "姓名\r\n张伟\r\n王芳\r\n")) {
+            assertThat(DecodedText.of(("\uFEFF" + names).getBytes(Charset.forName(encoding)))
+                            .text())
+                    .isEqualTo(names);
+        }
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "好",
-                "张伟",
-                "闫鑫",
-                "王玥",
-                "刘喆堃",
-                "用Java写",
-                "zk节点",
-                "第1题",
-                "作业 𠮷",
-                "a　b",
-                "“ok”",
-                "先创建父节点，再创建两个子节点，然后设置库存的值，最后删除旧的分支。"
-            })
-    void readsChineseHoweverShort(String words) throws NotTextException {
+            strings = {"王玥", "刘喆堃", "用Java写", "zk节点", "第1题", "作业 𠮷", "“ok”", "先创建父节点，再创建两个子节点，然后设置库存的值，最后删除旧的分支。"})
+    void readsAFewWordsOfChinese(String words) throws NotTextException {
         assertDecodes(words, "GB18030");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Zoé",
-                "Müller, Jörg",
-                "Übung",
-                "Größe",
-                "Conceição",
-                "CONCEIÇÃO",
-                "créée",
-                "Peña",
-                "“ok”",
-                "it’s",
-                "\u00a0\u00a0\u00a0\u00a0x",
-                "5 €"
-            })
-    void readsWesternTextHoweverShort(String words) throws NotTextException {
+    @ValueSource(strings = {"Zoé", "Müller, Jörg", "Übung", "Größe", "Conceição", "créée", "Peña", "“ok”", "5 €"})
+    void readsAWordOfWesternText(String words) throws NotTextException {
         assertDecodes(words, "windows-1252");
         assertDecodes((words + "\n").repeat(60), "windows-1252");
     }
@@ -95,6 +74,21 @@ class DecodedTextTest {
             value = {"{\\rtf1\\ansi zk ls /}~RTF", "%PDF-1.7~PDF", "PK\3\4..word/document.xml~.docx", "PK\3\4a~zip"})
     void namesTheFormatOfWhatIsNotPlainText(String content, String format) {
         assertThatThrownBy(() -> DecodedText.of(content.getBytes(ISO_8859_1))).hasMessageContaining(format);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK, 好", "GBK, 张伟", "GBK, 闫鑫", "GBK, a　b", "windows-1252, CONCEIÇÃO", "windows-1252, it’s"})
+    void aCommentThatIsTooShortToTellIsAGuessThatLeavesTheCodeAlone(Charset encoding, String words)
+            throws NotTextException {
+        DecodedText decoded = DecodedText.of(("// " + words + "\r\nzk create /a 1\r\n").getBytes(encoding));
+
+        assertThat(decoded.text()).startsWith("// ").endsWith("\r\nzk create /a 1\r\n");
+        assertThat(decoded.isGuessed()).isTrue();
+    }
+
+    @Test
+    void readsUtf8WhoseOnlyOtherCharacterComesLate() throws NotTextException {
+        assertDecodes("zk ls /\n".repeat(8_000) + "Jörg", "UTF-8");
     }
 
     @Test

@@ -312,7 +312,7 @@ class TermGradingTest {
     }
 
     private static Instant due(ClassroomClient learner) throws Exception {
-        return learner.reconnect().dueDates().orElseThrow().get(0).due();
+        return learner.reconnect().dueDates().get(0).due();
     }
 
     @Test
@@ -476,9 +476,7 @@ class TermGradingTest {
 
         post("learners/2/restore", "");
         post("learners/2/rename", "Ben Okafor");
-        assertThat(ben.join("Bne").dueDates().orElseThrow())
-                .extracting(DueDate::due)
-                .containsExactly(DUE.plus(Duration.ofDays(2)));
+        assertThat(ben.join("Bne").dueDates()).extracting(DueDate::due).containsExactly(DUE.plus(Duration.ofDays(2)));
         assertThat(grade()).containsExactly("10", "6");
     }
 

@@ -5,15 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -21,7 +18,7 @@ import quorumbook.labs.text.Texts;
  * the walk, so that only one archive is in memory at a time.
  */
 final class Inventory {
-    static final int MAX_DEPTH = 16;
+    private static final int MAX_DEPTH = 16;
     private static final int MAX_FOLDERS = 5_000;
     private static final int MAX_ARCHIVES = 50;
     private static final int MAX_FILES = 2_000;
@@ -166,50 +163,17 @@ final class Inventory {
             if (isInArchive) {
                 throw new Refusal(
                         "An archive inside another archive is not opened. Unpack the inner archive, and hand in its files.");
-            } else if (Archives.isTar(item.name())) {
-                addFlatArchive(path, item.bytes(Zip.MAX_BYTES), Tar::read);
-            } else if (Archives.isSevenZip(item.name())) {
-                addFlatArchive(path, item.bytes(Zip.MAX_BYTES), SevenZip::read);
-            } else if (Archives.isZip(item.name())) {
-                try (Zip zip = Zip.open(item.bytes(Zip.MAX_BYTES))) {
-                    if (!zip.ignoredNames().isEmpty()) {
-                        remarks.add(Texts.of(
-                                "{0} of the zip's names lead elsewhere and are not taken, such as '{1}'.",
-                                zip.ignoredNames().size(), zip.ignoredNames().get(0)));
-                    }
-                    addFolder(path, zip.root(), true);
-                }
-            } else {
-                throw new Refusal(Message.of(
-                        "Only zip, 7z and tar.gz are opened. Unpack {0}, and grade again.",
-                        Names.printable(item.name())));
             }
+            ArchiveTree tree = Archives.open(item);
+            if (!tree.ignoredNames().isEmpty()) {
+                remarks.add(Texts.of(
+                        "{0} of the archive's names lead elsewhere and are not taken, such as '{1}'.",
+                        tree.ignoredNames().size(), tree.ignoredNames().get(0)));
+            }
+            addFolder(path, tree.root(), true);
         } catch (IOException e) {
             addObstacle(path, e);
         }
-    }
-
-    /**
-     * Adds the files of a tar or 7z archive, and skips the same folders as {@link #addFolder}. Such an archive is a flat list, so a first pass
-     * over the names finds the copies of Quorumbook by their launcher script.
-     */
-    private void addFlatArchive(List<String> path, byte[] bytes, Tar.Reader reader) throws Refusal {
-        Set<List<String>> foldersWithLauncher = new HashSet<>();
-        reader.read(bytes, (inside, item) -> {
-            if (item.name().equals("quorumbook")) {
-                foldersWithLauncher.add(inside.subList(0, inside.size() - 1));
-            }
-        });
-        reader.read(bytes, (inside, item) -> {
-            boolean leftOut = IntStream.range(0, inside.size())
-                    .anyMatch(step -> !Item.isVisible(inside.get(step))
-                            || GENERATED_FOLDERS.contains(inside.get(step))
-                            || (WORKBOOK_FOLDERS.contains(inside.get(step))
-                                    && foldersWithLauncher.contains(inside.subList(0, step))));
-            if (!leftOut) {
-                add(concat(path, inside), item, true);
-            }
-        });
     }
 
     /** If the item is a text typed into a course site, adds the answers in it. Returns whether any answer was added. */

@@ -113,7 +113,7 @@ final class SubmissionFinder {
         }
         try {
             return Downloads.in(visible(unwrapped(
-                            isZip ? Zip.open(given.bytes(Zip.MAX_BYTES)).root() : given)))
+                            isZip ? Zip.open(given.bytes(Zip.MAX_BYTES)).tree().root() : given)))
                     .map(Downloads.Download::title);
         } catch (IOException e) {
             if (!isZip) {
@@ -179,7 +179,7 @@ final class SubmissionFinder {
             // needs no closing.
             Zip zip = Zip.open(given.bytes(Zip.MAX_BYTES));
             zip.names().remark(Names.printable(given.name())).ifPresent(remarks::add);
-            List<Item> inside = unwrapped(zip.root());
+            List<Item> inside = unwrapped(zip.tree().root());
             if (openAsDownload(given.path(), inside)) {
                 return true;
             }

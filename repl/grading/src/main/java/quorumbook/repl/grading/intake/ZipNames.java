@@ -10,6 +10,7 @@ import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.zip.UnicodePathExtraField;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import quorumbook.lessons.text.DecodedText;
+import quorumbook.lessons.text.NotTextException;
 
 /**
  * Decodes the names of a zip's entries.
@@ -26,7 +27,12 @@ record ZipNames(Charset encoding) {
                 names.write('\n');
             }
         }
-        return new ZipNames(DecodedText.encodingOfFileNames(names.toByteArray()));
+        try {
+            return new ZipNames(DecodedText.ofAnyFormat(names.toByteArray()).encoding());
+        } catch (NotTextException e) {
+            // The zip format's default. It has a character for each byte, so different names stay different.
+            return new ZipNames(Charset.forName("IBM437"));
+        }
     }
 
     String name(ZipArchiveEntry entry) {

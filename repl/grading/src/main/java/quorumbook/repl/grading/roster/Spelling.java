@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -36,6 +37,12 @@ public final class Spelling {
             Collections.rotate(words, 1);
         }
         return rotations;
+    }
+
+    /** What is left of a name whatever encoding it is read in. Empty if the whole name is ASCII, so that it cannot be garbled. */
+    static Optional<String> asciiPart(String name) {
+        String ascii = Normalizer.normalize(name, Normalizer.Form.NFC).replaceAll("\\P{ASCII}", "");
+        return Optional.of(ascii).filter(any -> !ascii.equals(name));
     }
 
     /** Normalises an id. It removes leading zeros, because a spreadsheet saves 007123 as 7123. */

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import quorumbook.repl.grading.intake.Identity;
@@ -23,7 +24,9 @@ final class StudentLookup {
         PARTICIPANT(student -> ids(student.participant())),
         NUMBER(student -> ids(student.number())),
         ACCOUNT(student -> ids(student.login(), student.email(), student.email().replaceFirst("@.*", ""))),
-        NAME(student -> Spelling.rotations(student.name()));
+        NAME(student -> Spelling.rotations(student.name())),
+        ASCII_OF_NAME(student ->
+                Spelling.asciiPart(student.name()).map(Spelling::rotations).orElse(Set.of()));
 
         @SuppressWarnings("ImmutableEnumChecker") // a function without state
         private final Function<Student, Collection<String>> values;
@@ -74,12 +77,24 @@ final class StudentLookup {
         if (!idMatches.isEmpty()) {
             return new Candidates(idMatches, byId);
         }
-        List<Student> nameMatches = find(Field.NAME, Spelling.letters(identity.name())).stream()
+        List<Student> nameMatches = byName(identity.name()).stream()
                 .filter(student -> !hasAnotherId(student, identity))
                 .toList();
         return nameMatches.isEmpty() && !identity.site().isCourseSite()
                 ? new Candidates(byIdAndName(identity.name()), byId)
                 : new Candidates(nameMatches, MatchedBy.NAME);
+    }
+
+    /**
+     * The students with that name. In a wrong encoding, Zoé can read as ZoÚ, whose letters are those of Zou. So the students whose names
+     * differ from it only outside ASCII are candidates too, and the teacher decides.
+     */
+    private List<Student> byName(String name) {
+        List<Student> named = find(Field.NAME, Spelling.letters(name));
+        List<Student> ifGarbled = Spelling.asciiPart(name)
+                .map(ascii -> find(Field.ASCII_OF_NAME, Spelling.letters(ascii)))
+                .orElse(List.of());
+        return named.isEmpty() || ifGarbled.containsAll(named) ? named : union(named, ifGarbled);
     }
 
     /**

@@ -53,7 +53,8 @@ class ZipIntakeTest {
 
         assertThat(intake.exercises()).isEmpty();
         assertThat(intake.remarks())
-                .contains("7 of the zip's names lead elsewhere and are not taken, such as '../zookeeper/tree.jsh'.");
+                .contains(
+                        "7 of the archive's names lead elsewhere and are not taken, such as '../zookeeper/tree.jsh'.");
     }
 
     @Test

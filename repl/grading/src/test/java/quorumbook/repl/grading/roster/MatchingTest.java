@@ -3,6 +3,7 @@ package quorumbook.repl.grading.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,40 @@ class MatchingTest {
 
         assertThat(matching.pairs()).containsExactly("key = Zoé O'Neil (line 2)");
         assertThat(matching.remarks()).containsExactly("No submission was found for 2 of 3 students: 张伟; 张伟.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "windows-1252", "IBM850", "GBK"})
+    void aNameInAWrongEncodingMatchesNoOtherStudent(Charset written) throws IOException {
+        List<String> names = List.of(
+                "Zoé Li",
+                "Zou Li",
+                "Zo Li",
+                "Léa Berg",
+                "La Berg",
+                "Lua Berg",
+                "Jörg Ott",
+                "Jorge Ott",
+                "Jrg Ott",
+                "张伟",
+                "王芳",
+                "李娜");
+        Roster roster = roster("Name\n" + String.join("\n", names));
+
+        List<Charset> codePages = Charset.availableCharsets().values().stream()
+                .filter(each -> each.name().matches("UTF-8|(windows|ISO-8859|KOI8|EUC|x-Mac|IBM8|IBM437|GB|Big5).*"))
+                .toList();
+        for (String name :
+                names.stream().filter(written.newEncoder()::canEncode).toList()) {
+            for (Charset read : codePages) {
+                String garbled = new String(name.getBytes(written), read);
+                assertThat(Matching.of(roster, Map.of("key", Identity.named(garbled)))
+                                .matched()
+                                .values())
+                        .as("%s read as %s", name, read)
+                        .allMatch(student -> student.name().equals(name));
+            }
+        }
     }
 
     @Test
