@@ -21,6 +21,10 @@
             <artifactId>quorumbook-grading</artifactId>
         </dependency>
         <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.quorumbook</groupId>
             <artifactId>quorumbook-engine</artifactId>
             <type>test-jar</type>

@@ -32,7 +32,7 @@ import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
 import quorumbook.repl.file.Sha256;
 
-/** The learners of a class. When a method returns, its change is on the disk, except for the time of a workbook's last request. Thread-safe. */
+/** The learners of a class. When a method returns, its change is on the disk, except for the time of last contact. Thread-safe. */
 public final class Room {
     private final ClassFolder folder;
     private final Curriculum curriculum;

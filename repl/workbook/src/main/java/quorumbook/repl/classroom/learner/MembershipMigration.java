@@ -36,8 +36,8 @@ final class MembershipMigration {
                 && !membership.hasNonNull("stored")) {
             membership.putObject("stored");
         } else if (!membership.has("onlyIfNew")) {
-            // Up to 1.9.0 a digest covered other lines, and only 1.12.0 can be told from those releases. The class
-            // sends the digests again.
+            // Up to 1.9.0 a digest covered other lines, and such a file looks like one of 1.11.0.
+            // The class sends the digests again.
             membership.remove("stored");
         }
     }
