@@ -10,11 +10,11 @@ import quorumbook.lessons.text.NotTextException;
 class SubmissionTextTest {
     @Test
     void keepsTheTextAndNamesEachAssumption() throws NotTextException {
-        byte[] bytes = "// Zoé\r\nzk set /a “b”\r\n".getBytes(Charset.forName("windows-1252"));
+        byte[] bytes = "// Peña\r\nzk set /a “b”\r\n".getBytes(Charset.forName("windows-1252"));
 
         SubmissionText submission = SubmissionText.of(bytes, "tree.jsh");
 
-        assertThat(submission.text()).isEqualTo("// Zoé\nzk set /a “b”\n");
+        assertThat(submission.text()).isEqualTo("// Peña\nzk set /a “b”\n");
         assertThat(submission.remarks())
                 .containsExactly(
                         "tree.jsh is not UTF-8 and is read as windows-1252.",
