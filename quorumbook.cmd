@@ -150,7 +150,6 @@ if /i "%~1"=="grade" set "HEAP=1g"
 if /i "%~1"=="worker" set "HEAP=1g"
 rem of Ryuk: ./quorumbook says why
 if not defined TESTCONTAINERS_RYUK_CONTAINER_PRIVILEGED set "TESTCONTAINERS_RYUK_CONTAINER_PRIVILEGED=false"
-if /i "%~1"=="bench" if not defined TESTCONTAINERS_RYUK_DISABLED set "TESTCONTAINERS_RYUK_DISABLED=true"
 rem a JVM that cannot start exits with 1, which means that a check has failed
 "%JDK%\bin\java" --dry-run %OPTIONS% -Xmx%HEAP% %QUORUMBOOK_JAVA_OPTS% -cp "%APP%\lib\*" quorumbook.repl.Main
 if not errorlevel 1 goto start

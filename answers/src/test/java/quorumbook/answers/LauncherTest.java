@@ -366,11 +366,6 @@ class LauncherTest {
                 .contains("no ryuk: true", "privileged: true");
     }
 
-    @Test
-    void comparesWithoutRyukWhichMayNotBeHad() throws Exception {
-        assertThat(project.run(Map.of(), "bench").out()).contains("no ryuk: true");
-    }
-
     /** Java would see no letter of a learner's name that is not ASCII, and grade nobody. */
     @Test
     void gradesWithAllLettersWhereTheLocaleIsNotInstalled() throws Exception {

@@ -143,11 +143,6 @@ public interface Backend {
     /** Like {@link #warm(Run)}, but only for these kinds of server. */
     default void warm(Run run, Set<Software> software) {}
 
-    /** The baseline for benchmarks, which starts the same servers without Quorumbook. Empty if this runtime has no baseline. */
-    default Optional<Rival> rival() {
-        return Optional.empty();
-    }
-
     /** Examines this runtime for the {@code doctor} command, and returns the findings in the order in which they are shown. */
     List<Finding> examine();
 }

@@ -18,7 +18,7 @@ import quorumbook.labs.text.Texts;
  * capability, or the effect did not appear in time. Actions on one cluster run one at a time. Any thread may read the cluster's state at
  * any time.
  */
-public interface Cluster extends Rival.Running {
+public interface Cluster extends AutoCloseable {
     ClusterSpec spec();
 
     /** The backend's name: {@code "processes"} or {@code "containers"}. */
@@ -45,13 +45,11 @@ public interface Cluster extends Rival.Running {
     Endpoint client(NodeId node);
 
     /** Every voter and observer, as a ZooKeeper connect string. Empty if the cluster has no ZooKeeper. */
-    @Override
     default String connectString() {
         return addresses(NodeId.Kind.ZK);
     }
 
     /** Every broker, as Kafka's {@code bootstrap.servers}. Empty if the cluster has no Kafka. */
-    @Override
     default String bootstrapServers() {
         return addresses(NodeId.Kind.KAFKA);
     }

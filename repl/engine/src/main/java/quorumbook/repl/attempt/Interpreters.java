@@ -220,11 +220,6 @@ public final class Interpreters implements AutoCloseable {
         DaemonThreads.start("quorumbook-forking", () -> pool.expect(jvms));
     }
 
-    /** Whether the pool has JVMs for that many workers. */
-    public boolean hasWorkerJvms(int copies) {
-        return pool.hasStartedJvms(copies);
-    }
-
     /** Connects each interpreter to the attempt's cluster, once per attempt, and lets the attempt run the learner's programs. */
     synchronized void connect(Attempt attempt) {
         if (connectedAttempt.filter(attempt::equals).isPresent()) {

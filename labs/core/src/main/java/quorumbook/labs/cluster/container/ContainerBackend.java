@@ -33,7 +33,6 @@ import quorumbook.labs.cluster.HandInstalled;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.PortsUnreachable;
 import quorumbook.labs.cluster.Progress;
-import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.config.ConfigWriter;
@@ -280,11 +279,6 @@ public final class ContainerBackend implements Backend {
             throw new ClusterException(
                     Texts.of("The Docker engine keeps containers of a workbook that died ({0}).", e.getMessage()), e);
         }
-    }
-
-    @Override
-    public Optional<Rival> rival() {
-        return KafkaContainerBaseline.find(images().kafka());
     }
 
     /** A training cluster is as heavy as a lesson's. So a kind of server is trained only once this run has started one, and it is ready. */

@@ -53,7 +53,7 @@ final class ArchiveTraining {
     private void train(Software software) throws IOException {
         Path draftArchive = environment.archives().draft(software, run.id());
         NodeId node = software == Software.ZOOKEEPER ? NodeId.zk(2) : NodeId.kafka(1);
-        ServerCommands commands = environment.commands(run).forTrainingRun(node, draftArchive);
+        TunedCommands commands = environment.commands(run).forTrainingRun(node, draftArchive);
         try (Cluster cluster = backend.launch(trainingSpec(software), run, commands, Progress.silent())) {
             cluster.awaitReady(READY_TIMEOUT, Progress.silent());
             if (software == Software.ZOOKEEPER) {

@@ -2,7 +2,6 @@ package quorumbook.labs.cluster.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,14 +23,12 @@ import quorumbook.labs.cluster.Finding.Level;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.NodeSpec;
 import quorumbook.labs.cluster.Progress;
-import quorumbook.labs.cluster.Rival;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.Software;
 import quorumbook.labs.cluster.StandaloneBroker;
 import quorumbook.labs.cluster.Trouble;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.labs.cluster.driver.DriverCluster;
-import quorumbook.labs.machine.Platform;
 import quorumbook.labs.machine.Resource;
 import quorumbook.labs.machine.Resources;
 import quorumbook.labs.machine.Suspension;
@@ -90,7 +87,7 @@ public final class ProcessBackend implements Backend {
         return launch(spec, run, environment(run).commands(run), progress);
     }
 
-    Cluster launch(ClusterSpec spec, Run run, ServerCommands commands, Progress progress) {
+    Cluster launch(ClusterSpec spec, Run run, TunedCommands commands, Progress progress) {
         if (!spec.nodes().stream().map(NodeSpec::software).allMatch(this::canRun)) {
             throw new ClusterException(Texts.of("{0}{1}", NOT_ON_WINDOWS, KAFKA_ON_WINDOWS));
         }
@@ -175,35 +172,6 @@ public final class ProcessBackend implements Backend {
         } catch (IOException | ClusterException e) {
             // This failure is harmless: servers start without an archive, only more slowly.
             LOG.warn("no class-data archive was made", e);
-        }
-    }
-
-    @Override
-    public Optional<Rival> rival() {
-        return Platform.isOnPath("sh") ? Optional.of(new OfficialScriptsBaseline()) : Optional.empty();
-    }
-
-    /** The benchmark baseline: the same servers and configuration, with the flags of the official start scripts. */
-    private final class OfficialScriptsBaseline implements Rival {
-        private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
-
-        @Override
-        public String words() {
-            return "flags of the official start scripts";
-        }
-
-        @Override
-        public Running launch(ClusterSpec spec, Run run) {
-            ServerCommands commands =
-                    new OfficialCommands(run.id(), environment(run).classPath());
-            Cluster cluster = ProcessBackend.this.launch(spec, run, commands, Progress.silent());
-            try {
-                cluster.awaitReady(READY_TIMEOUT, Progress.silent());
-                return cluster;
-            } catch (RuntimeException e) {
-                cluster.close();
-                throw e;
-            }
         }
     }
 

@@ -51,19 +51,15 @@ final class ProcessEnvironment {
         return archives;
     }
 
-    GuardedClassPath classPath() {
-        return classPath;
-    }
-
     TunedCommands commands(Run run) {
         return TunedCommands.of(run.id(), classPath, archives);
     }
 
     /** Creates the folder, ports and files of a new cluster. If the files cannot be written, everything is removed again. */
-    ProcessResources prepare(ClusterSpec spec, Run run, ServerCommands commands) {
+    ProcessResources prepare(ClusterSpec spec, Run run, TunedCommands commands) {
         try {
             Path folder = newFolder(run);
-            KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec) && !commands.formatsStorage()
+            KRaftIdentity identity = ConfigWriter.needsCheckpoint(spec)
                     ? KRaftIdentity.fresh(checkpoints.bytes(folder.resolve("format")))
                     : KRaftIdentity.none();
             PidFiles pids = new PidFiles(folder, run.id());

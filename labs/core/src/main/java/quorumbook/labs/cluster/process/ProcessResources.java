@@ -29,7 +29,7 @@ final class ProcessResources {
     private final ClusterSpec spec;
     private final Path folder;
     private final ConfigWriter writer;
-    private final ServerCommands commands;
+    private final TunedCommands commands;
     private final List<ServerNode> nodes;
     private final Links links;
     private volatile boolean cleared;
@@ -38,7 +38,7 @@ final class ProcessResources {
             ClusterSpec spec,
             Path folder,
             ConfigWriter writer,
-            ServerCommands commands,
+            TunedCommands commands,
             List<ServerNode> nodes,
             Links links) {
         this.spec = spec;
@@ -50,7 +50,7 @@ final class ProcessResources {
     }
 
     static ProcessResources prepare(
-            ClusterSpec spec, Path folder, ConfigWriter writer, ServerCommands commands, PidFiles pids)
+            ClusterSpec spec, Path folder, ConfigWriter writer, TunedCommands commands, PidFiles pids)
             throws IOException {
         Ports ports = new Ports(new Random());
         List<ServerNode> nodes = new ArrayList<>();

@@ -14,7 +14,7 @@ import quorumbook.labs.machine.NativeCodecs;
 import quorumbook.labs.machine.OwnNameLookup;
 
 /** Builds a server's command line, tuned for a fast start. In a training run, one server also writes a class data sharing archive. */
-final class TunedCommands implements ServerCommands {
+final class TunedCommands {
     /** The user id under which Kafka runs, if Quorumbook is root. Kafka's clients can set paths and commands in a server's settings. */
     private static final Optional<String> KAFKA_USER = Optional.ofNullable(System.getenv("QUORUMBOOK_KAFKA_USER"));
 
@@ -46,8 +46,8 @@ final class TunedCommands implements ServerCommands {
         return new TunedCommands(runId, classPath, archives, Optional.of(new Training(node, draft)));
     }
 
-    @Override
-    public List<String> start(NodeSpec node, NodeFiles files) {
+    /** The command that starts the node. It must be run in the node's folder. */
+    List<String> start(NodeSpec node, NodeFiles files) {
         Software software = node.software();
         List<String> java = new ArrayList<>();
         java.add(ServerProcess.javaExecutable());

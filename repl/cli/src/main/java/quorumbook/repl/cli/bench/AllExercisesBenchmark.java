@@ -19,11 +19,11 @@ import quorumbook.repl.runtime.AppContext;
 
 /** Measures grading one learner who hands in the model answers of all exercises. */
 final class AllExercisesBenchmark implements SpeedBenchmark {
-    private static final Figure WALL = new Figure(
-            "mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS, Optional.empty());
+    private static final Figure WALL =
+            new Figure("mixed-wall", "all exercises graded, side by side, from no servers", Unit.SECONDS);
     /** This sum includes waiting for processors that other attempts use. To see an exercise's own overhead, measure that exercise alone. */
     private static final Figure ATTEMPTS =
-            new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS, Optional.empty());
+            new Figure("mixed-attempts", "the same, from ready servers, added up", Unit.SECONDS);
 
     private final AppContext app;
     private final CourseContent content;
@@ -61,9 +61,9 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return labs.stream().allMatch(lab -> content.answer(lesson(lab)).isPresent())
-                ? Optional.empty()
-                : Optional.of("our answers are not installed beside the workbook");
+        return labs.stream()
+                .flatMap(lab -> GradedClass.skipReason(content, lesson(lab)).stream())
+                .findFirst();
     }
 
     private static LessonId lesson(Lab lab) {
@@ -72,8 +72,7 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
     }
 
     @Override
@@ -92,10 +91,5 @@ final class AllExercisesBenchmark implements SpeedBenchmark {
         return Map.of(
                 ATTEMPTS.name(), ATTEMPTS.unit().of(graded.totalAttemptTime().toNanos()),
                 WALL.name(), WALL.unit().of(graded.took().toNanos()));
-    }
-
-    @Override
-    public void close() {
-        // Nothing to close: each grading run stops its own servers.
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.repl.page.Span;
@@ -83,35 +84,17 @@ final class BenchmarkRunner {
     private List<Span> row(Figure figure) {
         OptionalDouble quorumbookMedian = quorumbookValues.median(figure.name());
         OptionalDouble baselineMedian = baselineValues.median(figure.name());
-        Span name = Span.plain(figure.name());
-        Span what = Span.plain(figure.description());
-        Span goal = Span.plain(
-                figure.goal().map(wanted -> wanted.format(figure.unit())).orElse("none"));
-        if (quorumbookMedian.isEmpty()) {
-            Span none = Span.faint("–");
-            return List.of(name, what, none, none, none, goal);
-        }
-        String ratio = baselineMedian.isPresent()
+        String ratio = quorumbookMedian.isPresent() && baselineMedian.isPresent()
                 ? String.format(Locale.ROOT, "%.3f", quorumbookMedian.getAsDouble() / baselineMedian.getAsDouble())
-                : "–";
-        String baselineText = baselineMedian.isPresent() ? baselineValues.format(figure) : "–";
-        if (figure.goal().isEmpty()) {
-            return List.of(
-                    name,
-                    what,
-                    Span.plain(quorumbookValues.format(figure)),
-                    Span.plain(baselineText),
-                    Span.plain(ratio),
-                    goal);
-        }
-        boolean met = figure.goal().get().isMet(quorumbookMedian.getAsDouble(), baselineMedian);
-        return List.of(
-                name,
-                what,
-                Span.plain(quorumbookValues.format(figure)),
-                Span.plain(baselineText),
-                met ? Span.good(ratio) : Span.bad(ratio),
-                met ? Span.good("✓ " + goal.text()) : Span.bad("✗ " + goal.text()));
+                : MeasuredValues.NONE;
+        return Stream.of(
+                        figure.name(),
+                        figure.description(),
+                        quorumbookValues.format(figure),
+                        baselineValues.format(figure),
+                        ratio)
+                .map(Span::plain)
+                .toList();
     }
 
     Optional<String> legend() {

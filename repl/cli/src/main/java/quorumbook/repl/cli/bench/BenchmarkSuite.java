@@ -19,14 +19,13 @@ import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.grading.run.Jobs;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
 import quorumbook.repl.runtime.AppContext;
 
 /** Runs the benchmarks one after the other, and prints a table with the results of each. */
 public final class BenchmarkSuite {
-    private static final List<String> HEADER = List.of("name", "what", "ours", "the other", "ratio", "goal");
+    private static final List<String> HEADER = List.of("name", "what", "ours", "the other", "ratio");
 
     private final List<SpeedBenchmark> benchmarks;
 
@@ -43,15 +42,11 @@ public final class BenchmarkSuite {
         List<SpeedBenchmark> benchmarks = new ArrayList<>();
         benchmarks.add(new StartUpBenchmark(app, content.syllabus().first().name()));
         benchmarks.add(new SnippetBenchmark());
-        benchmarks.add(new ProgramCheckBenchmark(app, content));
         benchmarks.add(new ClassroomBenchmark(app.places(), content));
         benchmarks.add(new QueueBenchmark(app, content));
         for (Backend backend : Backends.all()) {
             if (choice == RuntimeChoice.AUTO || choice.word().equals(backend.name())) {
-                benchmarks.add(
-                        backend.name().equals(RuntimeChoice.CONTAINERS.word())
-                                ? new ContainerBenchmark(backend, app.run())
-                                : new ServerBenchmark(backend, app.run()));
+                benchmarks.add(new ServerBenchmark(backend, app.run()));
             }
         }
         for (Lab lab : Catalogue.labs()) {
@@ -63,7 +58,7 @@ public final class BenchmarkSuite {
         for (Lab lab : Catalogue.labs()) {
             if (GradingBenchmark.canReuseServers(lab)) {
                 benchmarks.add(new GradingBenchmark(app, content, lab));
-            } else if (Jobs.needsNewServersEachTime(lab.cluster())) {
+            } else if (GraderWaitBenchmark.needsNewServersEachTime(lab.cluster())) {
                 benchmarks.add(new GraderWaitBenchmark(app, content, lab));
             }
         }

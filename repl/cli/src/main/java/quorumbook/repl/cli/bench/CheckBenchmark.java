@@ -16,7 +16,6 @@ import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures the time from {@code /check} to its verdict: after the model answer if that is installed, or else with nothing solved. */
 final class CheckBenchmark implements SpeedBenchmark {
-    private static final double GOAL_SECONDS = 0.3;
     private static final int WARM_UPS = 2;
     private static final long SEED = 1;
 
@@ -30,8 +29,7 @@ final class CheckBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        this.figure = new Figure(
-                "check-" + lesson.name(), "/check to its verdict", Unit.SECONDS, new Goal.Below(GOAL_SECONDS));
+        this.figure = new Figure("check-" + lesson.name(), "/check to its verdict", Unit.SECONDS);
     }
 
     @Override

@@ -5,16 +5,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
-import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.classroom.protocol.Invitation;
 import quorumbook.repl.classroom.room.Curriculum;
 import quorumbook.repl.course.CourseContent;
@@ -24,13 +22,13 @@ import quorumbook.repl.file.Places;
 final class ClassroomBenchmark implements SpeedBenchmark {
     private static final int LEARNERS = 300;
     private static final Figure JOINING =
-            new Figure("classroom-join", "all learners join, one after the other", Unit.SECONDS, new Goal.Below(60));
+            new Figure("classroom-join", "all learners join, one after the other", Unit.SECONDS);
     private static final Figure UPDATE =
-            new Figure("classroom-update", "a check to the page, 99th percentile", Unit.SECONDS, new Goal.Below(1));
+            new Figure("classroom-update", "a check to the page, 99th percentile", Unit.SECONDS);
     private static final Figure MESSAGE =
-            new Figure("classroom-message", "a message to the last learner", Unit.SECONDS, new Goal.Below(1));
+            new Figure("classroom-message", "a message to the last learner", Unit.SECONDS);
     private static final Figure MEMORY =
-            new Figure("classroom-memory", "the teacher's process, peak RSS", Unit.MEGABYTES, new Goal.Below(300));
+            new Figure("classroom-memory", "the teacher's process, peak RSS", Unit.MEGABYTES);
     private static final Pattern ADDRESSES = Pattern.compile("/join (\\S+) NAME.*?(http://\\S+)\\s", Pattern.DOTALL);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -58,18 +56,9 @@ final class ClassroomBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        return Memory.isSupported() && Files.isExecutable(launcher())
+        return Memory.isSupported() && Files.isExecutable(StartUpBenchmark.launcher(places))
                 ? Optional.empty()
-                : Optional.of("needs Linux, and the launcher " + launcher());
-    }
-
-    private Path launcher() {
-        return places.home().resolve("quorumbook");
-    }
-
-    @Override
-    public void prepare(Set<String> wanted, Progress progress) {
-        // Nothing to prepare: each run starts a new process, as a real class does.
+                : Optional.of("needs Linux, and the launcher " + StartUpBenchmark.launcher(places));
     }
 
     @Override
@@ -78,13 +67,14 @@ final class ClassroomBenchmark implements SpeedBenchmark {
         try {
             return measure(folder);
         } finally {
-            delete(folder);
+            Folders.delete(folder);
         }
     }
 
     private Map<String, Double> measure(Path folder) throws Exception {
         Path output = folder.resolve("output.txt");
-        ProcessBuilder builder = new ProcessBuilder(launcher().toString(), "classroom", "--port", "0")
+        ProcessBuilder builder = new ProcessBuilder(
+                        StartUpBenchmark.launcher(places).toString(), "classroom", "--port", "0")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
@@ -126,15 +116,4 @@ final class ClassroomBenchmark implements SpeedBenchmark {
             Runtime.getRuntime().removeShutdownHook(onSignal);
         }
     }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    @Override
-    public void close() {}
 }

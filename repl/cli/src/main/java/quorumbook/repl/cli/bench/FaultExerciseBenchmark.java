@@ -24,7 +24,7 @@ import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures an exercise with faults, from ready servers to the verdict on the model answer, and splits that time into categories. */
 final class FaultExerciseBenchmark implements SpeedBenchmark {
-    private static final Duration FORK_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration READING_TIME = Duration.ofSeconds(5);
 
     private final AppContext app;
     private final CourseContent content;
@@ -38,15 +38,12 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        this.figure =
-                new Figure("parts-" + lesson.name(), "our answer and its verdict", Unit.SECONDS, Optional.empty());
+        this.figure = new Figure("parts-" + lesson.name(), "our answer and its verdict", Unit.SECONDS);
     }
 
     @Override
     public Optional<String> skipReason() {
-        return content.answer(lesson).isPresent()
-                ? Optional.empty()
-                : Optional.of("our answers are not installed beside the workbook");
+        return GradedClass.skipReason(content, lesson);
     }
 
     @Override
@@ -64,8 +61,7 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
         CapturingScreen screen = new CapturingScreen();
         workbook = Optional.of(Workbook.inMemory(app, content, screen, () -> ++seed));
     }
@@ -77,8 +73,9 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         long startNanos = System.nanoTime();
         openWorkbook.navigator().open(lesson);
         openWorkbook.session().attempt();
-        awaitWarmJvms(openWorkbook);
+        openWorkbook.session().interpreters().warmUp();
         add(AttemptPart.START, Duration.ofNanos(System.nanoTime() - startNanos));
+        Eventually.pause(READING_TIME, "the workers' JVMs start while the learner reads");
         Instant from = Instant.now();
         long ready = System.nanoTime();
         PromptConversation dialogue = new PromptConversation(openWorkbook);
@@ -97,19 +94,6 @@ final class FaultExerciseBenchmark implements SpeedBenchmark {
         AttemptPart.of(openWorkbook.session().historyForDisplay().events(), from, from.plus(took))
                 .forEach(this::add);
         return Map.of(figure.name(), figure.unit().of(took.toNanos()));
-    }
-
-    /** Waits for the JVMs that are normally started and warmed up while the learner reads the lesson. */
-    private void awaitWarmJvms(Workbook openWorkbook) throws InterruptedException {
-        openWorkbook.session().interpreters().warmUp();
-        if (!Eventually.holds(
-                FORK_TIMEOUT,
-                () -> openWorkbook
-                        .session()
-                        .interpreters()
-                        .hasWorkerJvms(openWorkbook.session().lab().programs()))) {
-            throw new IllegalStateException("no JVMs were forked within " + FORK_TIMEOUT.toSeconds() + " s");
-        }
     }
 
     private void add(AttemptPart part, Duration took) {

@@ -7,7 +7,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import quorumbook.labs.Lab;
+import quorumbook.labs.cluster.ClusterSpec;
+import quorumbook.labs.cluster.ClusterSpec.Initially;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.reset.Reset;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.grading.run.GradingTask;
@@ -31,9 +34,7 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
     private final AppContext app;
     private final CourseContent content;
     private final LessonId lesson;
-    private final Figure defaultJobsFigure;
-    /** Has the same value as {@link #defaultJobsFigure}, since both use the same number of jobs. It exists because {@code --only} accepts its name. */
-    private final Figure explicitJobsFigure;
+    private final Figure figure;
 
     private long seed;
 
@@ -41,18 +42,17 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        this.defaultJobsFigure =
-                new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS, Optional.empty());
-        this.explicitJobsFigure = new Figure(
-                "wait-busy-" + lesson.name(),
-                "a grader's wait with --jobs " + Jobs.forThisMachine(),
-                Unit.SECONDS,
-                Optional.empty());
+        this.figure = new Figure("wait-" + lesson.name(), "a grader's wait for servers", Unit.SECONDS);
+    }
+
+    /** Whether a cluster of this kind cannot be reset after a submission, and the next submission needs running servers. */
+    static boolean needsNewServersEachTime(ClusterSpec cluster) {
+        return Reset.blocker(cluster).isPresent() && cluster.initially() == Initially.RUNNING;
     }
 
     @Override
     public List<Figure> figures() {
-        return List.of(defaultJobsFigure, explicitJobsFigure);
+        return List.of(figure);
     }
 
     @Override
@@ -62,14 +62,12 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
     }
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        double wait = meanWait(Jobs.byDefault(CLASS_SIZE));
-        return Map.of(defaultJobsFigure.name(), wait, explicitJobsFigure.name(), wait);
+        return Map.of(figure.name(), meanWait(Jobs.byDefault(CLASS_SIZE)));
     }
 
     /** The mean wait in seconds. The exercise's own work is not included. */
@@ -79,11 +77,6 @@ final class GraderWaitBenchmark implements SpeedBenchmark {
         GradedClass.of(tasks, jobs, app, content, delegate -> new TimingRunner(delegate, countedTimes));
         StageTimes sum = countedTimes.stream().reduce(StageTimes.empty(), StageTimes::plus);
         return Unit.SECONDS.of(sum.on(Stage.SERVERS).plus(sum.on(Stage.RESET)).toNanos()) / countedTimes.size();
-    }
-
-    @Override
-    public void close() {
-        // Nothing to close: each grading run stops its own servers.
     }
 
     /** A runner that records the stage times of one job's submissions, except for the first two. */

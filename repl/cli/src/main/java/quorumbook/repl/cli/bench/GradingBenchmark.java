@@ -17,12 +17,7 @@ import quorumbook.repl.grading.run.RunResult;
 import quorumbook.repl.grading.run.Runner;
 import quorumbook.repl.runtime.AppContext;
 
-/**
- * Measures grading a class that hands in one exercise. The baseline starts a new cluster for each submission.
- *
- * <p>The speed goal applies only to exercises that are judged by the cluster's final state. If an exercise runs the learner's Java, as
- * Kafka's do, each learner needs a new JVM even if the servers are reused, which limits the speed-up to about 5 times.
- */
+/** Measures grading a class that hands in one exercise. The baseline starts a new cluster for each submission. */
 final class GradingBenchmark implements SpeedBenchmark {
     private static final int LEARNERS = 300;
     private static final int KAFKA_LEARNERS = 20;
@@ -39,13 +34,8 @@ final class GradingBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        boolean isZooKeeperExercise = lab.cluster() instanceof Ensemble;
-        this.learners = isZooKeeperExercise ? LEARNERS : KAFKA_LEARNERS;
-        this.figure = new Figure(
-                "grade-" + lesson.name(),
-                "a submission of " + learners,
-                Unit.MILLISECONDS,
-                isZooKeeperExercise ? Optional.of(new Goal.Ratio(1 / 20.0)) : Optional.empty());
+        this.learners = lab.cluster() instanceof Ensemble ? LEARNERS : KAFKA_LEARNERS;
+        this.figure = new Figure("grade-" + lesson.name(), "a submission of " + learners, Unit.MILLISECONDS);
     }
 
     /** Whether only the cluster's state is judged. No program runs under faults then, so the servers can be used again at once. */
@@ -71,8 +61,7 @@ final class GradingBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        progress.phase("making class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
         progress.phase("a first class");
         measureBaseline(wanted);
         measureQuorumbook(wanted);
@@ -96,11 +85,6 @@ final class GradingBenchmark implements SpeedBenchmark {
                 content,
                 runner);
         return Map.of(figure.name(), figure.unit().of(graded.took().toNanos()) / submissions);
-    }
-
-    @Override
-    public void close() {
-        // Nothing to close: each grading run stops its own servers.
     }
 
     /** The baseline's runner, which starts a new cluster for each submission. */

@@ -8,6 +8,9 @@ import java.util.OptionalDouble;
 
 /** The benchmark values that were measured for either Quorumbook or the baseline, by the name of the measured quantity. */
 final class MeasuredValues {
+    /** Stands in a table for a value that was not measured. */
+    static final String NONE = "–";
+
     private final Map<String, List<Double>> values = new HashMap<>();
 
     void add(Map<String, Double> run) {
@@ -29,7 +32,7 @@ final class MeasuredValues {
     String format(Figure figure) {
         List<Double> sorted = sorted(figure.name());
         if (sorted.isEmpty()) {
-            return "";
+            return NONE;
         }
         Unit unit = figure.unit();
         String median = unit.format(median(figure.name()).orElseThrow());

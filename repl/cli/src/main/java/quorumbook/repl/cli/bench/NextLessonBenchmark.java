@@ -1,13 +1,10 @@
 package quorumbook.repl.cli.bench;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
@@ -20,14 +17,13 @@ import quorumbook.repl.workbook.Step;
 /** Measures {@code /next} to a lesson that needs three new brokers, ten seconds after an exercise on one broker was solved. */
 final class NextLessonBenchmark implements SpeedBenchmark {
     private static final Figure NEXT =
-            new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS, new Goal.Below(1));
+            new Figure("next-lesson", "/next to usable servers, 10 s after a pass", Unit.SECONDS);
     private static final LessonId SOLVED_EXERCISE =
             LessonId.parse("kafka/first-client").orElseThrow();
     private static final Duration READING_TIME = Duration.ofSeconds(10);
 
     private final AppContext app;
     private final CourseContent content;
-    private final Optional<Path> baseline = TimedPrompt.baseline();
 
     NextLessonBenchmark(AppContext app, CourseContent content) {
         this.app = app;
@@ -40,36 +36,22 @@ final class NextLessonBenchmark implements SpeedBenchmark {
     }
 
     @Override
-    public String baselineDescription() {
-        return baseline.map(folder -> "the checkout in " + folder).orElse("");
-    }
-
-    @Override
     public Optional<String> skipReason() {
-        return TimedPrompt.skipReason(app, content);
+        return GradedClass.skipReason(content, SOLVED_EXERCISE)
+                .or(() -> StartUpBenchmark.terminalObstacle(app.places()));
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) {
-        progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
     }
 
     @Override
     public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
-        return measure(app.places().home());
-    }
-
-    @Override
-    public Map<String, Double> measureBaseline(Set<String> wanted) throws Exception {
-        return baseline.isPresent() ? measure(baseline.get()) : Map.of();
-    }
-
-    private Map<String, Double> measure(Path home) throws IOException, InterruptedException, TimeoutException {
         Answer answer = new AnswerFolder(content.answersFolder(SOLVED_EXERCISE), content)
                 .answers(content.lab(SOLVED_EXERCISE).orElseThrow())
                 .get(0);
-        try (TimedPrompt prompt = TimedPrompt.start(app, home, answer)) {
+        try (TimedPrompt prompt = TimedPrompt.start(app, answer)) {
             prompt.await("first-client> ");
             // Go to the last step, because /next leaves the lesson only from there.
             prompt.enter("/goto " + SOLVED_EXERCISE + " "
@@ -86,8 +68,4 @@ final class NextLessonBenchmark implements SpeedBenchmark {
             return Map.of(NEXT.name(), secondsUntilLessonText + prompt.await("Locked in"));
         }
     }
-
-    /** Nothing to close: the learner's data folders are deleted with this process's run folder. */
-    @Override
-    public void close() {}
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import quorumbook.labs.io.DaemonThreads;
@@ -78,7 +77,7 @@ final class PseudoTerminal implements AutoCloseable {
     /** Waits until the output matches. Returns the nanoseconds from the program's start until the latest output arrived. */
     synchronized long await(Pattern pattern, Duration timeout) throws InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!shows(pattern)) {
+        while (!pattern.matcher(plainOutput()).find()) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (hasEnded || left <= 0) {
                 throw new TimeoutException("'" + pattern + "' did not appear; on the screen was: " + plainOutput());
@@ -90,11 +89,6 @@ final class PseudoTerminal implements AutoCloseable {
 
     synchronized void forgetOutput() {
         output.setLength(0);
-    }
-
-    synchronized boolean shows(Pattern pattern) {
-        Matcher matcher = pattern.matcher(plainOutput());
-        return matcher.find();
     }
 
     private String plainOutput() {

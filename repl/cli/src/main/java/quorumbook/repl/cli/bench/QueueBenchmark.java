@@ -22,10 +22,8 @@ import quorumbook.repl.runtime.AppContext;
 
 /** Measures the grading queue's overhead and scaling. Jobs only sleep, since one machine cannot judge 16 jobs at once at full speed. */
 final class QueueBenchmark implements SpeedBenchmark {
-    private static final Figure OVERHEAD =
-            new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS, new Goal.Below(100));
-    private static final Figure SPEED_UP =
-            new Figure("queue-speed-up", "16 workers against 1, simulated", Unit.FACTOR, new Goal.AtLeast(14));
+    private static final Figure OVERHEAD = new Figure("queue-overhead", "the queue's time per job", Unit.MILLISECONDS);
+    private static final Figure SPEED_UP = new Figure("queue-speed-up", "16 workers against 1, simulated", Unit.FACTOR);
     private static final LessonId EXERCISE = LessonId.of("zookeeper/tree");
     private static final int INSTANT_JOBS = 300;
     private static final int WORKERS = 16;

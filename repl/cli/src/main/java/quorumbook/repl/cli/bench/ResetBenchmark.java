@@ -31,7 +31,6 @@ final class ResetBenchmark implements SpeedBenchmark {
     private static final int ZNODES = 10;
     private static final int PARTITIONS = 3;
     private static final int RESETS_PER_RUN = 3;
-    private static final double GOAL_SECONDS = 0.1;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Lab lab;
@@ -39,7 +38,6 @@ final class ResetBenchmark implements SpeedBenchmark {
     private final Run run;
     private final Clusters clusters;
     private final Figure figure;
-    private final Figure absoluteFigure;
     private Optional<Attempt> latestAttempt = Optional.empty();
     private long seed;
 
@@ -50,20 +48,12 @@ final class ResetBenchmark implements SpeedBenchmark {
         this.clusters = new Clusters(backend, run);
         String id = lab.id().toString();
         this.figure = new Figure(
-                "reset-" + id.substring(id.indexOf('/') + 1),
-                "the next attempt, hurt nothing",
-                Unit.SECONDS,
-                new Goal.Ratio(0.05));
-        this.absoluteFigure = new Figure(
-                "next-" + id.substring(id.indexOf('/') + 1),
-                "the same, as it is waited for",
-                Unit.SECONDS,
-                new Goal.Below(GOAL_SECONDS));
+                "reset-" + id.substring(id.indexOf('/') + 1), "the next attempt, hurt nothing", Unit.SECONDS);
     }
 
     @Override
     public List<Figure> figures() {
-        return List.of(figure, absoluteFigure);
+        return List.of(figure);
     }
 
     @Override
@@ -80,8 +70,7 @@ final class ResetBenchmark implements SpeedBenchmark {
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
-        progress.phase("making class-data archives where there are none, which takes a minute");
-        backend.warm(run);
+        SpeedBenchmark.warm(backend, run, progress);
         progress.phase("starting " + lab.cluster().describe());
         measureBaseline(wanted);
         measureQuorumbook(wanted);
@@ -93,7 +82,7 @@ final class ResetBenchmark implements SpeedBenchmark {
         for (int i = 0; i < RESETS_PER_RUN; i++) {
             seconds += measureReset();
         }
-        return Map.of(figure.name(), seconds / RESETS_PER_RUN, absoluteFigure.name(), seconds / RESETS_PER_RUN);
+        return Map.of(figure.name(), seconds / RESETS_PER_RUN);
     }
 
     private double measureReset() throws Exception {

@@ -18,8 +18,8 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
-import quorumbook.labs.cluster.Rival;
 
 /** A small workload that resembles a few minutes at the prompt. It runs before the servers' memory is measured. */
 final class SampleWorkload {
@@ -36,7 +36,7 @@ final class SampleWorkload {
         return ZNODES + " znodes written and " + RECORDS + " records produced with acks=all";
     }
 
-    static void runOn(Rival.Running cluster) throws Exception {
+    static void runOn(Cluster cluster) throws Exception {
         if (!cluster.connectString().isEmpty()) {
             write(cluster.connectString());
         }

@@ -12,8 +12,7 @@ import quorumbook.repl.engine.snippet.LearnerSettings;
 
 /** Measures a snippet in a warm agent JVM. The baseline is JShell's default way of running a snippet in another JVM. */
 final class SnippetBenchmark implements SpeedBenchmark {
-    private static final Figure SNIPPET =
-            new Figure("snippet", "a warm snippet", Unit.MILLISECONDS, new Goal.Ratio(0.15));
+    private static final Figure SNIPPET = new Figure("snippet", "a warm snippet", Unit.MILLISECONDS);
     private static final int WARM_UPS = 30;
     private static final int SNIPPETS_PER_RUN = 20;
 

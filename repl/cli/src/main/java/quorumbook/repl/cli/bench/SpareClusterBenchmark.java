@@ -15,7 +15,6 @@ import quorumbook.repl.runtime.Clusters;
 
 /** Measures the time from the end of an attempt that killed a server to the start of the next, while a spare cluster is ready. */
 final class SpareClusterBenchmark implements SpeedBenchmark {
-    private static final double GOAL_SECONDS = 1;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Lab lab;
@@ -28,20 +27,12 @@ final class SpareClusterBenchmark implements SpeedBenchmark {
         this.clusters = new Clusters(backend, run);
         String id = lab.id().toString();
         this.figure = new Figure(
-                "spare-" + id.substring(id.indexOf('/') + 1),
-                "the next attempt, servers spoilt",
-                Unit.SECONDS,
-                new Goal.Below(GOAL_SECONDS));
+                "spare-" + id.substring(id.indexOf('/') + 1), "the next attempt, servers spoilt", Unit.SECONDS);
     }
 
     @Override
     public List<Figure> figures() {
         return List.of(figure);
-    }
-
-    @Override
-    public void prepare(Set<String> wanted, Progress progress) {
-        // Nothing to prepare: the first run starts the servers.
     }
 
     @Override

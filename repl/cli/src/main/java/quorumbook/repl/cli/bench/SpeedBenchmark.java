@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import quorumbook.labs.cluster.Backend;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.cluster.Run;
 
 /** A benchmark of Quorumbook, and optionally of a baseline that does the same task. One run may yield several figures (measurements). */
 interface SpeedBenchmark extends AutoCloseable {
@@ -26,7 +28,13 @@ interface SpeedBenchmark extends AutoCloseable {
     }
 
     /** Does the work that must not be timed, such as creating class data sharing archives and warming up. */
-    void prepare(Set<String> wanted, Progress progress) throws Exception;
+    default void prepare(Set<String> wanted, Progress progress) throws Exception {}
+
+    /** Creates the servers' class data sharing archives now. Otherwise their creation would slow down the measured runs. */
+    static void warm(Backend backend, Run run, Progress progress) {
+        progress.phase("making the servers' class-data archives where there are none, which takes a minute");
+        backend.warm(run);
+    }
 
     /** Measures Quorumbook once. Returns a value for each figure whose name is in {@code wanted}, by that name. */
     Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception;
@@ -37,5 +45,5 @@ interface SpeedBenchmark extends AutoCloseable {
     }
 
     @Override
-    void close();
+    default void close() {}
 }

@@ -14,16 +14,15 @@ import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.cluster.Progress;
+import quorumbook.labs.machine.Platform;
 import quorumbook.repl.file.Places;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.runtime.LearnerArchive;
 
 /** Measures the time from {@code exec} to the first prompt, and to the first snippet's result. The baseline is the JDK's {@code jshell}. */
 final class StartUpBenchmark implements SpeedBenchmark {
-    private static final Figure PROMPT =
-            new Figure("prompt", "exec to the first prompt", Unit.SECONDS, new Goal.Ratio(0.2));
-    private static final Figure ANSWER =
-            new Figure("answer", "exec to the first answer of a snippet", Unit.SECONDS, new Goal.Ratio(0.35));
+    private static final Figure PROMPT = new Figure("prompt", "exec to the first prompt", Unit.SECONDS);
+    private static final Figure ANSWER = new Figure("answer", "exec to the first answer of a snippet", Unit.SECONDS);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern VALUE = Pattern.compile(Pattern.quote("$1 ==> 2"));
     private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(3);
@@ -54,32 +53,29 @@ final class StartUpBenchmark implements SpeedBenchmark {
 
     @Override
     public Optional<String> skipReason() {
-        if (!isOnPath("script")
-                || !isOnPath("stty")
+        return terminalObstacle(places);
+    }
+
+    /** Why the launcher cannot be run in a {@link PseudoTerminal} here. Empty if it can. */
+    static Optional<String> terminalObstacle(Places places) {
+        if (!Platform.isOnPath("script")
+                || !Platform.isOnPath("stty")
                 || !System.getProperty("os.name").equals("Linux")) {
             return Optional.of("needs `script` of util-linux (Debian: apt install bsdutils) and `stty`");
         }
-        return Files.isExecutable(launcher())
+        return Files.isExecutable(launcher(places))
                 ? Optional.empty()
-                : Optional.of(launcher() + " is not there; bench compares the program as it is installed");
+                : Optional.of(launcher(places) + " is not there; bench compares the program as it is installed");
     }
 
-    private static boolean isOnPath(String tool) {
-        return List.of(System.getenv().getOrDefault("PATH", "").split(":")).stream()
-                .anyMatch(each -> !each.isEmpty() && Files.isExecutable(Path.of(each, tool)));
-    }
-
-    private Path launcher() {
+    static Path launcher(Places places) {
         return places.home().resolve("quorumbook");
     }
 
     @Override
     public void prepare(Set<String> wanted, Progress progress) throws Exception {
         folder = Optional.of(Files.createTempDirectory("quorumbook-bench"));
-        // Create the servers' class data sharing archives now. Otherwise each measured start would be slowed by
-        // creating them.
-        progress.phase("making the servers' class-data archives where there are none, which takes a minute");
-        app.chosenRuntime().backend().warm(app.run());
+        SpeedBenchmark.warm(app.chosenRuntime().backend(), app.run(), progress);
         progress.phase("a first start, which makes the workbook's class-data archives");
         measureQuorumbook(wanted);
         if (!Eventually.holds(TRAINING_TIMEOUT, () -> !isTraining())) {
@@ -108,7 +104,7 @@ final class StartUpBenchmark implements SpeedBenchmark {
                 "QUORUMBOOK_DATA",
                         Files.createTempDirectory(folder.orElseThrow(), "data").toString(),
                 "QUORUMBOOK_STATE", places.state().toString());
-        return measure(List.of(launcher().toString()), environment, ourPrompt, wanted);
+        return measure(List.of(launcher(places).toString()), environment, ourPrompt, wanted);
     }
 
     @Override

@@ -7,16 +7,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
-import quorumbook.lessons.LessonId;
-import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.proof.Answer;
 import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.workbook.Journal;
 
-/** Drives and times the prompt of this or another checkout, in its own pseudo-terminal, with one exercise open. */
+/** Drives and times the prompt, in its own pseudo-terminal, with one exercise open. */
 final class TimedPrompt implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -29,20 +26,8 @@ final class TimedPrompt implements AutoCloseable {
         this.data = data;
     }
 
-    /** The other checkout that is measured as the baseline, if a system property names one. */
-    static Optional<Path> baseline() {
-        return Optional.ofNullable(System.getProperty("quorumbook.bench.baseline"))
-                .map(folder -> Path.of(folder).toAbsolutePath());
-    }
-
-    static Optional<String> skipReason(AppContext app, CourseContent content) {
-        return content.answer(LessonId.of("zookeeper/lock")).isEmpty()
-                ? Optional.of("needs the answers, which this package does not have")
-                : new StartUpBenchmark(app, "").skipReason();
-    }
-
     /** Opens the answer's exercise with the answer's seed. The learner's data is in {@code app}'s run folder, and is deleted with it. */
-    static TimedPrompt start(AppContext app, Path home, Answer answer) throws IOException {
+    static TimedPrompt start(AppContext app, Answer answer) throws IOException {
         Path data = Files.createTempDirectory(Files.createDirectories(app.run().folder()), "learner");
         Journal.at(data.resolve(app.places().journal().getFileName()))
                 .append(new Journal.Entry(
@@ -55,7 +40,11 @@ final class TimedPrompt implements AutoCloseable {
                 "QUORUMBOOK_DATA", data.toString(),
                 "QUORUMBOOK_STATE", app.places().state().toString());
         return new TimedPrompt(
-                PseudoTerminal.start(List.of(home.resolve("quorumbook").toString()), environment, home), data);
+                PseudoTerminal.start(
+                        List.of(StartUpBenchmark.launcher(app.places()).toString()),
+                        environment,
+                        app.places().home()),
+                data);
     }
 
     /** Waits for the prompt, and runs the answer as a file. */
@@ -76,10 +65,6 @@ final class TimedPrompt implements AutoCloseable {
     double await(String regex) throws InterruptedException, TimeoutException {
         terminal.await(Pattern.compile(regex), TIMEOUT);
         return Unit.SECONDS.of(System.nanoTime() - lastInputNanos);
-    }
-
-    boolean shows(String regex) {
-        return terminal.shows(Pattern.compile(regex));
     }
 
     @Override

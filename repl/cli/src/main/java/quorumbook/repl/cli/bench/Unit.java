@@ -7,7 +7,6 @@ enum Unit {
     SECONDS("%.2f s"),
     MILLISECONDS("%.1f ms"),
     MEGABYTES("%.0f MB"),
-    COUNT("%.0f"),
     FACTOR("%.1f times");
 
     private final String format;

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Verdict.Outcome;
 import quorumbook.labs.await.Eventually;
-import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
@@ -24,7 +23,6 @@ import quorumbook.repl.workbook.command.PromptConversation;
 
 /** Measures the time from saving a file that {@code /watch} follows to its verdict. The file has the model answer, if that is installed. */
 final class WatchBenchmark implements SpeedBenchmark {
-    private static final double GOAL_SECONDS = 2;
     private static final int WARM_UPS = 2;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -42,11 +40,7 @@ final class WatchBenchmark implements SpeedBenchmark {
         this.app = app;
         this.content = content;
         this.lesson = LessonId.of(lab.id().toString());
-        // Kafka's exercises have no time goal. They judge behaviour and not state, so their answers start tools and
-        // send records.
-        Optional<Goal> goal =
-                lab.cluster() instanceof Ensemble ? Optional.of(new Goal.Below(GOAL_SECONDS)) : Optional.empty();
-        this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS, goal);
+        this.figure = new Figure("watch-" + lesson.name(), "a saved file to its verdict", Unit.SECONDS);
         this.file = app.run().folder().resolve("saved-" + lesson.name() + ".jsh");
     }
 

@@ -62,7 +62,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
     }
 
     private static Figure figure(String name, String what) {
-        return new Figure(name, what, Unit.SECONDS, new Goal.Below(0.5));
+        return new Figure(name, what, Unit.SECONDS);
     }
 
     @Override

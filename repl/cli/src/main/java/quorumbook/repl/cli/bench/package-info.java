@@ -1,6 +1,6 @@
 /**
- * The benchmarks of {@code quorumbook bench}. They compare start-up, snippets, servers and checks with the usual tools, in alternating
- * runs. The package does not depend on the command line. A measurement that misses its goal is marked in the output, and fails no build.
+ * The benchmarks of {@code quorumbook bench}. They time start-up, snippets, servers, checks and grading, beside a baseline where
+ * there is one. The package does not depend on the command line.
  */
 @NullMarked
 package quorumbook.repl.cli.bench;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -15,19 +14,13 @@ class BenchmarkSuiteTest {
     private record Measured(String name, Callable<Double> seconds) implements SpeedBenchmark {
         @Override
         public List<Figure> figures() {
-            return List.of(new Figure(name, "a figure", Unit.SECONDS, Optional.empty()));
+            return List.of(new Figure(name, "a figure", Unit.SECONDS));
         }
-
-        @Override
-        public void prepare(Set<String> wanted, Progress progress) {}
 
         @Override
         public Map<String, Double> measureQuorumbook(Set<String> wanted) throws Exception {
             return Map.of(name, seconds.call());
         }
-
-        @Override
-        public void close() {}
     }
 
     @Test
@@ -41,5 +34,17 @@ class BenchmarkSuiteTest {
         assertThatThrownBy(() -> suite.run(Set.of(), 1, Progress.silent(), page -> printed.append(page.plainText())))
                 .isInstanceOf(InterruptedException.class);
         assertThat(printed).contains("first", "1.25 s").doesNotContain("second");
+    }
+
+    @Test
+    void aRowHasTheMeasuredValuesAndNoGoal() throws InterruptedException {
+        StringBuilder printed = new StringBuilder();
+
+        new BenchmarkSuite(List.of(new Measured("first", () -> 1.25)))
+                .run(Set.of(), 1, Progress.silent(), page -> printed.append(page.plainText()));
+
+        assertThat(printed.toString().replaceAll(" +", " "))
+                .contains("first a figure 1.25 s – –")
+                .doesNotContain("goal");
     }
 }

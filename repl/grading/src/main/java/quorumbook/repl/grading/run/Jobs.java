@@ -1,9 +1,6 @@
 package quorumbook.repl.grading.run;
 
 import java.lang.management.ManagementFactory;
-import quorumbook.labs.cluster.ClusterSpec;
-import quorumbook.labs.cluster.ClusterSpec.Initially;
-import quorumbook.labs.reset.Reset;
 
 /**
  * How many submissions of a class are graded in parallel. A job grades one submission at a time, on its own cluster.
@@ -35,11 +32,6 @@ public record Jobs(int count, boolean haveSpares) {
     /** The jobs get spare clusters if there are more tasks than jobs, and the memory is enough for two clusters for each job. */
     static Jobs requested(int jobs, int tasks, long jobsThatFit) {
         return new Jobs(jobs, tasks > jobs && 2L * jobs <= jobsThatFit);
-    }
-
-    /** Whether a cluster of this kind cannot be reset after a submission, and the next submission needs running servers. */
-    public static boolean needsNewServersEachTime(ClusterSpec cluster) {
-        return Reset.blocker(cluster).isPresent() && cluster.initially() == Initially.RUNNING;
     }
 
     /** The number of jobs for this machine: one for each processor, limited by the memory. */

@@ -4,7 +4,7 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.machine.Resources;
 import quorumbook.lessons.LessonId;
 
-/** Runs one submission at a time. {@link SubmissionRunner} does it on real servers; tests and benchmarks simulate it. */
+/** Runs one submission at a time. {@link SubmissionRunner} does it on real servers; tests simulate it. */
 public interface Runner extends AutoCloseable {
     enum Servers {
         /** The previous submission's servers if they can be verified as clean, or else new servers. */
