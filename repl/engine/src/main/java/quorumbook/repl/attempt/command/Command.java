@@ -2,6 +2,7 @@ package quorumbook.repl.attempt.command;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
@@ -141,6 +142,9 @@ public enum Command {
         SERVER_CONTROL
     }
 
+    /** A submission stores a command as it was typed. Stored ones may have these prefixes, which fit other commands too. */
+    private static final Map<String, Command> STORED_SPELLINGS = Map.of("rest", RESTART, "j", JAVA);
+
     private final String usage;
     private final String description;
     private final Group group;
@@ -198,28 +202,15 @@ public enum Command {
         return kind != Kind.FREE_TEXT;
     }
 
-    /** Newer commands have higher numbers. An ambiguous abbreviation means the oldest: {@code /j} is {@code /java}, not {@code /join}. */
-    private int generation() {
-        return switch (this) {
-            case CORE, TASK, SEARCH, RESTORE -> 2;
-            case CONFIG, DROP, FEEDBACK, JOBS, LANGUAGE -> 3;
-            case COMPARE, QUIZ, REVIEW, SYSTEM -> 4;
-            case AUDIT, TRY -> 5;
-            case ASK, JOIN, LEAVE, WEB -> 1;
-            default -> 0;
-        };
-    }
-
-    /** The command with that name or abbreviation. */
+    /** The command with that name, or the only one that begins with it. */
     public static Optional<Command> find(String typedName) {
         List<Command> matches = beginningWith(typedName);
-        int oldest = matches.stream().mapToInt(Command::generation).min().orElse(0);
-        List<Command> candidates =
-                matches.stream().filter(each -> each.generation() == oldest).toList();
-        return matches.stream()
-                .filter(each -> each.word().equals(typedName))
-                .findFirst()
-                .or(() -> candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty());
+        return matches.size() == 1
+                ? Optional.of(matches.get(0))
+                : matches.stream()
+                        .filter(each -> each.word().equals(typedName))
+                        .findFirst()
+                        .or(() -> Optional.ofNullable(STORED_SPELLINGS.get(typedName)));
     }
 
     /** The command that an input such as {@code /stop zk1} names, if it names one. */

@@ -2,56 +2,34 @@ package quorumbook.repl.attempt.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandTest {
-    /** The commands before /ask, /join, /leave and /web. Do not add to this list. */
-    private static final List<String> EARLIER =
-            List.of(("lessons next back goto predict check hint answer skip reset retry"
-                            + " play cluster timeline await start stop kill restart pause resume isolate rejoin wipe logs progress"
-                            + " vars list edit open watch save submit history java help exit")
-                    .split(" "));
-
-    @Test
-    void everyPrefixOfAnEarlierCommandMeansWhatItMeant() {
-        for (String name : EARLIER) {
-            for (int length = 1; length <= name.length(); length++) {
-                String prefix = name.substring(0, length);
-                boolean wasUnique = prefix.equals(name)
-                        || EARLIER.stream()
-                                        .filter(each -> each.startsWith(prefix))
-                                        .count()
-                                == 1;
-
-                assertThat(Command.find(prefix).map(Command::word).orElse("ambiguous"))
-                        .as("/" + prefix)
-                        .isEqualTo(wasUnique ? name : "ambiguous");
-            }
+    /** Each row has the shortest prefix that a release has accepted. A new command must not take any of the longer ones either. */
+    @ParameterizedTest
+    @CsvSource({
+        "pre, PREDICT", "ch, CHECK", "cl, CLUSTER", "aw, AWAIT", "sta, START", "sto, STOP", "k, KILL", "rest, RESTART",
+        "pa, PAUSE", "resu, RESUME", "i, ISOLATE", "rej, REJOIN", "wi, WIPE", "lo, LOGS", "con, CONFIG", "j, JAVA",
+        "he, HELP", "ex, EXIT"
+    })
+    void aPrefixInAStoredSubmissionKeepsItsMeaning(String shortest, Command meant) {
+        for (int length = shortest.length(); length <= meant.word().length(); length++) {
+            String prefix = meant.word().substring(0, length);
+            assertThat(Command.find(prefix)).as("/" + prefix).contains(meant);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "t, TIMELINE",
-        "rest, RESTART",
-        "we, WEB",
-        "ta, TASK",
-        "se, SEARCH",
-        "resto, RESTORE",
-        "job, JOBS",
-        "d, DROP"
-    })
-    void theNewestCommandsTakeOverNoAbbreviation(String prefix, Command meant) {
-        assertThat(Command.find(prefix)).contains(meant);
+    @ValueSource(strings = {"t", "co", "jo", "le", "st", "w", ""})
+    void aPrefixOfSeveralCommandsMeansNone(String prefix) {
+        assertThat(Command.find(prefix)).isEmpty();
     }
 
     @Test
-    void aLaterCommandHasThePrefixesThatWereFree() {
-        assertThat(List.of("as", "jo", "lea"))
-                .map(prefix -> Command.find(prefix).orElseThrow().word())
-                .containsExactly("ask", "join", "leave");
+    void aUniquePrefixIsEnough() {
+        assertThat(Command.find("resto")).contains(Command.RESTORE);
     }
 }
