@@ -72,12 +72,9 @@ final class ApprovedPage {
         return Optional.empty();
     }
 
-    /** Normalises the phrases and column widths that differ from release 1.9.0, so that a page approved with that release stays valid. */
+    /** Ignores the widths of columns, which depend on the values that {@link #masked} hides. */
     private static String normalised(String line) {
-        return line.replace(" any version", " v-1")
-                .replace("/reset helps", "/hint helps")
-                .replaceAll("(\\d+) calls from this line", "calls from this line: $1")
-                .replaceAll(" {2,}", "  ");
+        return line.replaceAll(" {2,}", "  ");
     }
 
     private static Optional<List<String>> readApprovedLines(Answer answer) {

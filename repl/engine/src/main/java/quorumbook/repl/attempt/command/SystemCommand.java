@@ -23,11 +23,8 @@ public final class SystemCommand implements CommandHandler<AttemptSession> {
             return actions(session).stream().map(Project.Action::name).toList();
         }
         boolean takesWorker = find(session, before)
-                // Released courses use the name COPY for the parameter INSTANCE.
-                .filter(action -> Math.max(
-                                action.words().indexOf("INSTANCE"),
-                                action.words().indexOf("COPY"))
-                        == before.all().size())
+                .filter(action ->
+                        action.words().indexOf("INSTANCE") == before.all().size())
                 .isPresent();
         return takesWorker ? workerNames(session) : List.of();
     }
