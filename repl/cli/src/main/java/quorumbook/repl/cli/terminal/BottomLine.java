@@ -7,8 +7,8 @@ import org.jline.utils.InfoCmp.Capability;
 /**
  * The status line: the last row of the window, which is excluded from scrolling. Callers must hold {@link ScrollArea#lock}.
  *
- * <p>This class writes VT100 escape sequences itself, because JLine's {@code Status} draws over the prompt if the window shrinks by a row
- * during an update.
+ * <p>This class writes VT100 escape sequences itself, because JLine's {@code Status} erases the last line of a running command's
+ * output when the window shrinks.
  */
 final class BottomLine {
     private static final int MIN_ROWS = 10;

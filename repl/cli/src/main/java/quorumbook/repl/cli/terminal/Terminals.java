@@ -46,7 +46,7 @@ final class Terminals {
             // JLine's dumb terminal does not support signals. So open an ANSI terminal instead, and never send it
             // escape sequences.
             String wanted = isDumb(environment) ? "ansi" : knownType(environment.getOrDefault("TERM", ""));
-            return Optional.of(OSUtils.IS_WINDOWS ? openWithBuilder(provider, wanted) : openDirectly(provider, wanted));
+            return Optional.of(open(provider, wanted));
         } catch (IOException | IllegalStateException | LinkageError e) {
             LoggerFactory.getLogger(Terminals.class).warn("no line editing here: {}", e.toString());
             return Optional.empty();
@@ -78,9 +78,14 @@ final class Terminals {
         return type;
     }
 
-    private static Terminal openWithBuilder(TerminalProvider provider, String type) throws IOException {
-        return TerminalBuilder.builder()
-                .system(true)
+    private static Terminal open(TerminalProvider provider, String type) throws IOException {
+        TerminalBuilder builder = TerminalBuilder.builder();
+        if (!OSUtils.IS_WINDOWS) {
+            // Outside Windows, JLine assumes UTF-8 or follows the JDK's streams, which are ASCII without a locale.
+            Charset encoding = encoding(System.getProperty("native.encoding", ""));
+            builder.encoding(encoding).stdinEncoding(encoding).stdoutEncoding(encoding);
+        }
+        return builder.system(true)
                 .systemOutput(TerminalBuilder.SystemOutput.SysOut)
                 .provider(provider.name())
                 .nativeSignals(true)
@@ -90,22 +95,6 @@ final class Terminals {
                 .dumb(false)
                 .type(type)
                 .build();
-    }
-
-    /** Creates the same terminal as JLine's builder on a POSIX system, but skips the builder's search for a provider. */
-    private static Terminal openDirectly(TerminalProvider provider, String type) throws IOException {
-        Charset encoding = encoding(System.getProperty("native.encoding", ""));
-        return provider.sysTerminal(
-                "quorumbook",
-                type,
-                false,
-                encoding,
-                encoding,
-                encoding,
-                true,
-                Terminal.SignalHandler.SIG_DFL,
-                false,
-                SystemStream.Output);
     }
 
     /**
