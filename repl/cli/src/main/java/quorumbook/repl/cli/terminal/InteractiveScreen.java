@@ -43,7 +43,6 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
     private final DisplayMode displayMode;
     private final Keyboard keyboard;
     private final PageWriter writer;
-    private final ScrollArea scrollArea;
     private final Keys keys;
     private final ScreenUpdater updater;
     private final TerminalPrinter printer;
@@ -62,7 +61,7 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
         displayMode = Terminals.displayMode(terminal, environment);
         keyboard = Terminals.isDumb(environment) ? Keyboard.COOKED : Keyboard.RAW;
         writer = new PageWriter(displayMode);
-        scrollArea = new ScrollArea(terminal);
+        ScrollArea scrollArea = new ScrollArea(terminal);
         keys = new Keys(terminal, keyboard);
         updater = new ScreenUpdater(terminal, displayMode, scrollArea);
         printer = new TerminalPrinter(scrollArea, updater, displayMode);
@@ -88,10 +87,6 @@ public final class InteractiveScreen implements Screen, AutoCloseable {
 
     Terminal terminal() {
         return terminal;
-    }
-
-    ScrollArea scrollArea() {
-        return scrollArea;
     }
 
     /** Prints one line that is already rendered. */

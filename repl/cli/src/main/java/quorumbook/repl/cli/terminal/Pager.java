@@ -9,6 +9,9 @@ import quorumbook.repl.page.look.Row;
 /**
  * Computes where the screens of a long text begin and end, and reads the keys that scroll or exit the pager. Any other ordinary key also
  * exits the pager, and is passed on to the prompt.
+ *
+ * <p>JLine's {@code Less} does not fit: it takes a typed {@code /next} for a search, and replaces the box lines of a figure with ASCII or
+ * with VT100 graphics, which not every terminal draws.
  */
 final class Pager {
     private static final Duration KEY_TIMEOUT = Duration.ofMinutes(1);
