@@ -47,7 +47,8 @@ record LaunchedProject(Path temp, Path folder) {
                 "quorumbook",
                 Files.readString(folder.resolve("quorumbook"))
                         .replaceAll(
-                                " ~?(/usr/lib\\*|/usr/java|/Library/Java|/\\.jdks|/\\.sdkman)", " '" + temp + "'$1"));
+                                " ~?(/usr/lib\\*|/usr/local|/home/linuxbrew|/usr/java|/Library/Java|/\\.jdks|/\\.sdkman)",
+                                " '" + temp + "'$1"));
         for (String module : List.of("lessons", "labs", "repl", "labs/servers/zookeeper")) {
             write(module + "/pom.xml", "");
         }
@@ -99,8 +100,8 @@ record LaunchedProject(Path temp, Path folder) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(temp.toFile());
         builder.environment()
                 .keySet()
-                .removeIf(name -> name.startsWith("TESTCONTAINERS_")
-                        || name.matches("(M2|MAVEN|JAVA|XDG_CACHE)_HOME|QUORUMBOOK_STATE"));
+                .removeIf(name ->
+                        name.startsWith("TESTCONTAINERS_") || name.matches("(JAVA|XDG_CACHE)_HOME|QUORUMBOOK_STATE"));
         builder.environment().put("PATH", jdk() + "/bin:" + temp.resolve("maven/bin") + ":/usr/bin:/bin");
         builder.environment().put("HOMEBREW_PREFIX", temp.resolve("homebrew").toString());
         builder.environment().put("QUORUMBOOK_TRAINING", "off");

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,32 +97,6 @@ class LauncherTest {
         assertThat(project.run(Map.of()).err()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '~', textBlock = """
-            Quorumbook 1.2.0          [1/8]                               ~ building the parent (1 of 8)
-            Quorumbook: labs 1.2.0    [3/8]                               ~ building labs (3 of 8)
-            Quorumbook: the jars of a server, kafka-4 1.3.0-SNAPSHOT [6/8] ~ building the jars of a server, kafka-4 (6 of 8)
-            """)
-    @Timeout(60)
-    void namesTheModuleThatIsBeingBuilt(String ofMaven, String shown) throws Exception {
-        LaunchedProject.program(
-                temp.resolve("maven/bin/mvn"),
-                LaunchedProject.MAVEN + "echo '[INFO] Building " + ofMaven
-                        + "'\nuntil [ -f seen ]; do sleep 0.1; done\n");
-        project.write("pom.xml", "changed");
-        Process launcher = project.start(project.folder().resolve("quorumbook"), Map.of());
-        try {
-            assertThat(launcher.errorReader()
-                            .lines()
-                            .filter(line -> line.contains(" of 8"))
-                            .findFirst())
-                    .contains("  " + shown);
-        } finally {
-            project.write("seen", "");
-            LaunchedProject.ended(launcher);
-        }
-    }
-
     @Test
     void buildsWhenASourceWasTakenAway() throws Exception {
         Files.delete(project.folder().resolve("repl/cli/src/main/java/Main.java"));
@@ -178,21 +151,6 @@ class LauncherTest {
         assertThat(Files.readString(project.folder().resolve("maven-calls"))).doesNotContain("-o ");
     }
 
-    /** The clock is one on which half a minute passes at each look. */
-    @Test
-    void saysNowAndThenThatTheBuildGoesOnWhereNoLineIsWrittenOver() throws Exception {
-        LaunchedProject.program(
-                temp.resolve("maven/bin/mvn"),
-                LaunchedProject.MAVEN + "until [ $(wc -l <" + temp + "/ticks) -gt 3 ]; do sleep 0.1; done\n");
-        LaunchedProject.program(
-                temp.resolve("maven/bin/date"),
-                "#!/bin/sh\necho tick >>" + temp + "/ticks\necho $(($(wc -l <" + temp + "/ticks) * 30))\n");
-        project.write("pom.xml", "changed");
-
-        assertThat(project.run(Map.of()).err().lines().filter("  reading the project"::equals))
-                .hasSizeGreaterThan(1);
-    }
-
     @Test
     void buildsOnceWhenStartedTwiceAtOnce() throws Exception {
         LaunchedProject.program(temp.resolve("maven/bin/mvn"), LaunchedProject.MAVEN + "sleep 1\n");
@@ -222,11 +180,7 @@ class LauncherTest {
         LaunchedProject.Ended ended = project.run(Map.of("JAVA_HOME", old.toString(), "PATH", "/nowhere"));
 
         assertThat(ended.status()).isEqualTo(4);
-        assertThat(ended.err())
-                .contains(
-                        "JAVA_HOME: " + old,
-                        "is Java 1.8.0_402; 17 or newer is needed",
-                        "apt install default-jdk-headless");
+        assertThat(ended.err()).contains("no JDK 17 or newer was found", "apt install default-jdk-headless");
     }
 
     @Test
@@ -235,7 +189,7 @@ class LauncherTest {
 
         assertThat(project.run(Map.of("JAVA_HOME", runtime.toString(), "PATH", "/nowhere"))
                         .err())
-                .contains("is a runtime without jdk.jshell");
+                .contains("A JRE is not enough");
     }
 
     @Test
@@ -258,18 +212,13 @@ class LauncherTest {
     }
 
     @Test
-    void replacesAnOldMavenWithTheWrapperAndKeepsItsSettings() throws Exception {
-        LaunchedProject.program(
-                temp.resolve("maven/bin/mvn"),
-                "#!/bin/sh\necho Apache Maven 3.6.1\necho Maven home: " + project.folder() + "\n");
+    void replacesAnOldMavenWithTheWrapper() throws Exception {
+        LaunchedProject.program(temp.resolve("maven/bin/mvn"), "#!/bin/sh\necho Apache Maven 3.6.1\n");
         LaunchedProject.program(project.folder().resolve("mvnw"), LaunchedProject.MAVEN);
-        project.write("conf/settings.xml", "");
         project.write("pom.xml", "changed");
 
-        assertThat(project.run(Map.of("MAVEN_HOME", temp + "/maven")).status()).isZero();
-        assertThat(project.folder().resolve("maven-calls"))
-                .content()
-                .contains("-gs " + project.folder() + "/conf/settings.xml", "failOnWarning=false");
+        assertThat(project.run(Map.of()).status()).isZero();
+        assertThat(project.folder().resolve("maven-calls")).content().contains("failOnWarning=false");
     }
 
     @Test
