@@ -21,7 +21,7 @@ import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
 
-/** The entry point. Without arguments it opens the prompt directly, and otherwise it passes them to the command line parser. */
+/** The entry point. It opens the prompt or runs one of the launcher's hidden commands itself, and leaves all else to the parser. */
 public final class Main {
     static final int INFRASTRUCTURE_FAILURE = 4;
     private static final int USAGE = 3;
@@ -54,7 +54,7 @@ public final class Main {
         }
     }
 
-    /** Done for every command, because many of them write to the folder, and an earlier release may have left it open. */
+    /** Done for every command of a user, because many of them write to the folder, and an earlier release may have left it open. */
     private static void makeDataFolderPrivate() {
         try {
             PrivateFiles.folderUnlessShared(Places.ofThisUser().data());

@@ -254,7 +254,7 @@ final class PromptLauncher {
         DaemonThreads.start("quorumbook-warming", work);
     }
 
-    /** Removes what killed runs left, and reports it above the input line. Called by the warm-up or the first exercise to open. */
+    /** Removes what killed runs left, and reports it above the input line. The warm-up calls it, and so does the first use of servers. */
     private static void removeLeftovers(AppContext app, Screen screen) {
         List<String> removed = app.removeLeftovers();
         if (!removed.isEmpty()) {

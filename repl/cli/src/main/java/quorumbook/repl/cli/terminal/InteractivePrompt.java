@@ -32,7 +32,7 @@ public final class InteractivePrompt {
         this.history = history;
     }
 
-    /** Runs the loop until {@code /exit} or Ctrl-D, and returns the program's exit status. */
+    /** Runs the loop until {@code /exit} or Ctrl-D, and returns the exit code 0, even if inputs have failed. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history) {
         return run(conversation, screen, history, "");
     }
