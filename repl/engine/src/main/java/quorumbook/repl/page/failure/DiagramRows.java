@@ -39,8 +39,8 @@ final class DiagramRows {
     /** The texts of the verdict and of the failure's details, which the page shows at the last step. */
     private final List<String> findings = new ArrayList<>();
 
-    private DiagramRows(Episode episode, History history, List<SourceLine> lastLines) {
-        this.history = history;
+    private DiagramRows(Episode episode, List<SourceLine> lastLines) {
+        this.history = episode.failure().history();
         this.firstShownStep = episode.firstShownStep();
         this.firstShownLines = new Counterexample(episode.steps())
                 .highlighted()
@@ -51,15 +51,15 @@ final class DiagramRows {
         this.server = episode.server();
         this.writes = new ArrayDeque<>(episode.writes());
         this.steps = new ArrayDeque<>(episode.steps());
-        this.operations = new OperationRows(episode, history);
+        this.operations = new OperationRows(episode);
     }
 
-    static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details, History history) {
-        List<SourceLine> lastLines = episode.lastLines(history);
-        DiagramRows builder = new DiagramRows(episode, history, lastLines);
+    static List<Row> of(Episode episode, FailedCheck check, List<FailureDetails.Row> details) {
+        List<SourceLine> lastLines = episode.lastLines();
+        DiagramRows builder = new DiagramRows(episode, lastLines);
         builder.findings.add(check.actual());
         details.forEach(detail -> builder.findings.add(detail.text()));
-        builder.lostCommits.addAll(episode.lostCommits(history));
+        builder.lostCommits.addAll(episode.lostCommits());
         episode.events().forEach(builder::add);
         builder.steps.forEach(builder::addStep);
         builder.operations.flushTo(builder.rows);
@@ -168,7 +168,7 @@ final class DiagramRows {
     }
 
     private Optional<Mark> markOfScriptedEvent(Event event) {
-        if (event instanceof Event.LogSeen log && episode.verdictEvents().contains(log)) {
+        if (event instanceof Event.LogSeen log && episode.failure().events().contains(log)) {
             return markOfLostRecords(log);
         }
         if (event instanceof Event.Inflicted fault) {

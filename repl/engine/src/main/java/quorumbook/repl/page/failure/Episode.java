@@ -8,52 +8,37 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import quorumbook.labs.ScoringRun;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
-import quorumbook.labs.history.Waited;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
-import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.search.CausalOrder;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Steps;
+import quorumbook.repl.page.timeline.Failure;
+import quorumbook.repl.page.timeline.OutputText;
 
 /**
  * The part of a history that leads to a failure: the failing case of a fault search, or the phases of a scripted trial from the first to
  * the last event that the failed verdict refers to.
  *
- * @param verdictEvents the events that the failed verdict refers to
  * @param writes the changes to the servers' data; empty unless this is a case of a fault search
  */
 record Episode(
-        List<Event> events,
-        List<Step> steps,
-        List<Event> verdictEvents,
-        boolean isSearchCase,
-        List<Write> writes,
-        Lane server) {
-    /** Empty if the failure has nothing to do with a program, such as a wrong prediction. */
-    static Optional<Episode> of(History history, List<Integer> failure, String system) {
+        Failure failure, List<Event> events, List<Step> steps, boolean isSearchCase, List<Write> writes, Lane server) {
+    /** Empty if no step of a program or another client leads to the failure. */
+    static Optional<Episode> of(Failure failure, String system) {
+        History history = failure.history();
         List<Event> all = history.withoutOutput().events();
         int trial = history.lastNoted(History.TRIAL).orElse(0);
-        List<Integer> indices = failure.stream()
-                .filter(index -> index >= trial && index < all.size())
-                .sorted()
-                .toList();
-        if (indices.isEmpty()) {
-            return Optional.empty();
-        }
-        int begin = IntStream.rangeClosed(trial, indices.get(0))
+        int begin = IntStream.rangeClosed(trial, failure.indices().get(0))
                 .filter(index -> all.get(index) instanceof Event.Phase || isFailedSearch(all.get(index)))
                 .max()
                 .orElse(trial);
         boolean isSearchCase = isFailedSearch(all.get(begin));
-        List<Event> verdictEvents = indices.stream().map(all::get).toList();
-        List<Event> events =
-                withRelevantOperations(all.subList(begin, indices.get(indices.size() - 1) + 1), verdictEvents, history);
+        List<Event> events = withRelevantOperations(all.subList(begin, failure.lastIndex() + 1), failure);
         List<Write> writes = all.subList(begin, all.size()).stream()
                 .filter(event -> isSearchCase && event instanceof Event.WritesSeen)
                 .limit(1)
@@ -61,11 +46,10 @@ record Episode(
                 .toList();
         Lane server = new Lane(Lane.Role.SERVER, system);
         List<Step> steps = isSearchCase
-                ? Counterexample.at(history, failure).map(Counterexample::steps).orElse(List.of())
+                ? failure.counterexample().map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);
         CausalOrder order = CausalOrder.of(history);
-        return Optional.of(new Episode(
-                        events, steps, verdictEvents, isSearchCase, order.withAdjustedTimes(writes), server))
+        return Optional.of(new Episode(failure, events, steps, isSearchCase, order.withAdjustedTimes(writes), server))
                 .filter(episode -> isSearchCase || events.stream().anyMatch(Episode::isOfClient));
     }
 
@@ -73,17 +57,14 @@ record Episode(
      * Keeps only the operations of workers and of the clients that the verdict refers to. The other operations are the exercise's own
      * experiments, which the separate cluster diagram shows better.
      */
-    private static List<Event> withRelevantOperations(List<Event> events, List<Event> verdictEvents, History history) {
-        Set<Long> namedOperations = verdictEvents.stream()
-                .filter(Event.Ended.class::isInstance)
-                .map(event -> ((Event.Ended) event).operation())
-                .collect(Collectors.toSet());
+    private static List<Event> withRelevantOperations(List<Event> events, Failure failure) {
+        Stream<Event.Invoked> operations = Stream.concat(
+                failure.endedOperations().stream(),
+                failure.events().stream()
+                        .filter(Event.Invoked.class::isInstance)
+                        .map(Event.Invoked.class::cast));
         Set<String> clients = Stream.concat(
-                        history.all(Event.Diagnostic.class).stream().map(Event.Diagnostic::worker),
-                        history.all(Event.Invoked.class).stream()
-                                .filter(each ->
-                                        verdictEvents.contains(each) || namedOperations.contains(each.operation()))
-                                .map(Event.Invoked::client))
+                        OutputText.workers(failure.history()).stream(), operations.map(Event.Invoked::client))
                 .collect(Collectors.toSet());
         return events.stream()
                 .filter(event -> !(event instanceof Event.Invoked invoked) || clients.contains(invoked.client()))
@@ -107,39 +88,15 @@ record Episode(
      * The source lines for the last step: where the failing call threw or, if nothing else explains a timeout, where the program's threads
      * were.
      */
-    List<SourceLine> lastLines(History history) {
-        Event last = events.get(events.size() - 1);
-        History phaseHistory = diagnosticsOfPhase(history);
-        if (last instanceof Event.Called call && call.end() == Event.CallEnd.THREW) {
-            return phaseHistory.all(Event.Output.class).stream()
-                    .filter(each ->
-                            each.worker().equals(call.worker()) && each.entry().kind() == OutputEntry.Kind.CALL)
-                    .reduce((earlier, later) -> later)
-                    .stream()
-                    .flatMap(thrown -> thrown.entry().exception().stream())
-                    .flatMap(trace -> trace.frames().stream())
-                    .toList();
-        }
-        return phaseHistory.all(Event.ThreadSeen.class).stream()
-                .filter(seen ->
-                        Waited.timeoutOf(last).isPresent() && new Counterexample(steps).mayBeStuck(seen.worker()))
-                .filter(seen ->
-                        !(last instanceof Event.Called call) || call.worker().equals(seen.worker()))
-                .flatMap(seen -> seen.thread().frames().stream().limit(1))
+    List<SourceLine> lastLines() {
+        return Stream.concat(
+                        failure.thrown().stream()
+                                .flatMap(thrown -> thrown.entry().exception().stream())
+                                .flatMap(trace -> trace.frames().stream()),
+                        failure.stuckThreads().stream()
+                                .filter(seen -> new Counterexample(steps).mayBeStuck(seen.worker()))
+                                .map(seen -> seen.thread().frames().get(0)))
                 .toList();
-    }
-
-    /** Limits the history of a {@link ScoringRun} to this episode's phase, as it has several failures with the same worker names. */
-    private History diagnosticsOfPhase(History history) {
-        if (!ScoringRun.isIn(history)) {
-            return history;
-        }
-        Instant begin = events.get(0).at();
-        return new History(
-                history.given(),
-                ScoringRun.upToPhaseOf(history, events.get(events.size() - 1)).events().stream()
-                        .filter(event -> !event.at().isBefore(begin))
-                        .toList());
     }
 
     /**
@@ -147,7 +104,7 @@ record Episode(
      * from the client's call. The proxy also omits a commit that repeats the previous one, so a commit counts as lost only if the worker
      * has polled records since its last recorded commit.
      */
-    List<Event.ClientCalled> lostCommits(History history) {
+    List<Event.ClientCalled> lostCommits() {
         List<Event.ClientCalled> lost = new ArrayList<>();
         for (Event event : events) {
             if (isSearchCase && event instanceof Event.Gone gone) {
@@ -157,7 +114,7 @@ record Episode(
                                 && request.operation().equals("commit"))
                         .reduce(events.get(0), (earlier, later) -> later)
                         .at();
-                history.all(Event.ClientCalled.class).stream()
+                failure.history().all(Event.ClientCalled.class).stream()
                         .filter(each -> each.worker().equals(gone.client())
                                 && each.endedAt().isAfter(since)
                                 && each.at().isBefore(gone.at()))

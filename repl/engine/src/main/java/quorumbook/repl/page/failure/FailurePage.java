@@ -25,6 +25,7 @@ import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.net.http.Templates;
 import quorumbook.repl.page.timeline.CallBars;
+import quorumbook.repl.page.timeline.Failure;
 import quorumbook.repl.page.timeline.FailureDetails;
 import quorumbook.repl.page.timeline.Markup;
 import quorumbook.repl.page.timeline.ShortNames;
@@ -57,22 +58,26 @@ public record FailurePage(
     public static Optional<FailurePage> of(
             String exercise, History history, FailedCheck check, List<SourceFile> source) {
         String system = exercise.startsWith("kafka/") ? "Kafka" : "ZooKeeper";
-        return Episode.of(history, check.events(), system).map(episode -> {
-            List<FailureDetails.Row> details = FailureDetails.of(history, check.events(), FailureDetails.Size.PAGE)
-                    .rows();
-            List<Row> rows = DiagramRows.of(episode, check, details, history);
-            return new FailurePage(
-                    exercise,
-                    check,
-                    Diagram.of(episode.server(), rows),
-                    new SourcePanel(
-                            source,
-                            rows.stream().flatMap(row -> row.source().stream()).toList()),
-                    StatePanel.of(episode.writes(), rows),
-                    details,
-                    CallBars.ofFailure(history, check.events()),
-                    firstShown(episode, rows));
-        });
+        return Failure.at(history, check.events())
+                .flatMap(failure -> Episode.of(failure, system))
+                .map(episode -> {
+                    List<FailureDetails.Row> details = FailureDetails.of(episode.failure(), FailureDetails.Size.PAGE)
+                            .rows();
+                    List<Row> rows = DiagramRows.of(episode, check, details);
+                    return new FailurePage(
+                            exercise,
+                            check,
+                            Diagram.of(episode.server(), rows),
+                            new SourcePanel(
+                                    source,
+                                    rows.stream()
+                                            .flatMap(row -> row.source().stream())
+                                            .toList()),
+                            StatePanel.of(episode.writes(), rows),
+                            details,
+                            CallBars.ofFailure(history, check.events()),
+                            firstShown(episode, rows));
+                });
     }
 
     /** Renders a self-contained HTML file. */

@@ -2,13 +2,14 @@ package quorumbook.repl.page.failure;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.History;
 import quorumbook.labs.history.Outcome;
 import quorumbook.labs.history.Request;
 import quorumbook.labs.output.SourceLine;
@@ -21,14 +22,14 @@ import quorumbook.repl.page.failure.Mark.Shape;
  */
 final class OperationRows {
     private final Episode episode;
-    private final History history;
+    private final Set<Event> verdictEvents;
     private final Map<Long, Event.Invoked> invocationsById = new HashMap<>();
     private final Map<Group, List<Event.Ended>> groups = new LinkedHashMap<>();
 
     private record Group(String client, String target, Shape shape, String reply) {}
 
-    OperationRows(Episode episode, History history) {
-        this.history = history;
+    OperationRows(Episode episode) {
+        this.verdictEvents = new HashSet<>(episode.failure().events());
         this.episode = episode;
     }
 
@@ -75,8 +76,8 @@ final class OperationRows {
                             ? Mark.note(Shape.NOTE, client, group.reply())
                             : new Mark(group.shape(), episode.server(), client, group.reply()));
             boolean isInVerdict = ends.stream()
-                    .anyMatch(end -> episode.verdictEvents().contains(end)
-                            || episode.verdictEvents().contains(invocationsById.get(end.operation())));
+                    .anyMatch(end -> verdictEvents.contains(end)
+                            || verdictEvents.contains(invocationsById.get(end.operation())));
             rows.add(
                     isInVerdict && rows.stream().noneMatch(Row::isCause)
                             ? row.asCause(
@@ -100,7 +101,7 @@ final class OperationRows {
      * what the operation's result means.
      */
     private List<SourceLine> linesThatCreated(String client) {
-        return history.all(Event.ClientCreated.class).stream()
+        return episode.failure().history().all(Event.ClientCreated.class).stream()
                 .filter(each -> each.worker().equals(client))
                 .reduce((earlier, later) -> later)
                 .flatMap(each -> each.client().source())

@@ -19,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ClientCall;
+import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.input.ParsedMembers;
 
 /** Formats the calls of the learner's methods that led to a failure, as they would be written in a unit test. */
@@ -27,19 +28,24 @@ final class CheckCalls {
     private static final int MAX_ARGUMENT = 60;
     private static final Pattern COLLECTION = Pattern.compile("(?:new )?java\\.util\\.(?:Map|List|Set|ArrayList)\\b.*");
 
+    /** The events and diagnostics of the failed phase, up to the failure. */
     private final History phase;
+
     private final Event failure;
     private final Optional<String> causingWorker;
     private final List<Event.CallStarted> calls;
 
-    /**
-     * @param phase the events and diagnostics of the failed phase, up to the failure
-     * @param causingWorker the worker whose step caused the failure, if that is known
-     */
-    CheckCalls(History phase, Event failure, Optional<String> causingWorker) {
-        this.causingWorker = causingWorker;
-        this.phase = phase;
-        this.failure = failure;
+    CheckCalls(Failure failure) {
+        Event last = failure.last();
+        this.failure = last;
+        this.causingWorker =
+                failure.counterexample().flatMap(Counterexample::cause).map(Counterexample.Step::worker);
+        this.phase = new History(
+                failure.history().given(),
+                failure.history().events().stream()
+                        .filter(event -> !event.at().isBefore(failure.phaseBegin())
+                                && !event.at().isAfter(last.at()))
+                        .toList());
         this.calls = phase.all(Event.CallStarted.class);
     }
 

@@ -1,6 +1,5 @@
 package quorumbook.repl.page.timeline;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.output.ExceptionTrace;
 import quorumbook.labs.output.OutputEntry.Kind;
-import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.i18n.Translator;
 
 /**
@@ -58,47 +56,20 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return new FailureDetails(first(rows, count), worker);
     }
 
-    /** @param failure the indices of the events at which the check failed */
-    public static FailureDetails of(History history, List<Integer> failure, Size size) {
-        List<Event> events = history.withoutOutput().events();
-        int lastFailureIndex = failure.stream()
-                .filter(index -> index >= 0 && index < events.size())
-                .reduce(Math::max)
-                .orElse(-1);
-        // A failure before the trial began, such as a missing or wrong prediction, has nothing to do with the program.
-        if (lastFailureIndex < history.lastNoted(History.TRIAL).orElse(0)) {
-            return NONE;
-        }
-        Instant phaseEnd = phaseStartTimes(events.subList(lastFailureIndex + 1, events.size()))
-                .findFirst()
-                .orElse(Instant.MAX);
-        Instant phaseBegin =
-                phaseStartTimes(events.subList(0, lastFailureIndex)).reduce(Instant.MIN, (earlier, later) -> later);
-        Optional<Counterexample> example = Counterexample.at(history, failure);
-        // Each case of a fault search starts new workers, which may reuse earlier workers' names. So use only the
-        // output of this phase.
-        List<Event.Output> output = history.all(Event.Output.class).stream()
-                .filter(event -> event.at().isBefore(phaseEnd)
-                        && (example.isEmpty() || event.at().isAfter(phaseBegin)))
-                .toList();
-        ClientDetails clients = new ClientDetails(
-                history,
-                failure.stream()
-                        .filter(index -> index >= 0 && index <= lastFailureIndex)
-                        .sorted()
-                        .map(events::get)
-                        .toList(),
-                history.all(Event.Diagnostic.class).stream()
-                        .filter(event ->
-                                event.at().isAfter(phaseBegin) && event.at().isBefore(phaseEnd))
-                        .toList());
-        List<Event.Output> exceptions = exceptions(output, history.part(0, lastFailureIndex + 1), size);
+    /** @param indices the indices of the events at which the check failed */
+    public static FailureDetails of(History history, List<Integer> indices, Size size) {
+        return Failure.at(history, indices).map(failure -> of(failure, size)).orElse(NONE);
+    }
+
+    public static FailureDetails of(Failure failure, Size size) {
+        List<Event.Output> output = failure.output();
+        ClientDetails clients = new ClientDetails(failure);
+        List<Event.Output> exceptions = exceptions(output, failure.history().part(0, failure.lastIndex() + 1), size);
         List<Event.Output> printed = lastPrinted(output, size);
         List<Row> rows = new ArrayList<>();
-        exceptions.forEach(each -> addException(rows, each, events.get(lastFailureIndex), size));
-        callsSince(phaseBegin, events.get(lastFailureIndex), history, example)
-                .forEach(call -> rows.add(new Row(Message.of("called"), call)));
-        addClients(rows, clients, example, size);
+        exceptions.forEach(each -> addException(rows, each, failure.last(), size));
+        new CheckCalls(failure).lines().forEach(call -> rows.add(new Row(Message.of("called"), call)));
+        addClients(rows, clients, size);
         addGroup(
                 rows,
                 Message.of("printed"),
@@ -113,22 +84,6 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
                         .or(clients::firstCallingWorker));
     }
 
-    private static List<String> callsSince(
-            Instant begin, Event failure, History history, Optional<Counterexample> example) {
-        List<Event> phase = history.events().stream()
-                .filter(event -> !event.at().isBefore(begin) && !event.at().isAfter(failure.at()))
-                .toList();
-        return new CheckCalls(
-                        new History(history.given(), phase),
-                        failure,
-                        example.flatMap(Counterexample::cause).map(Counterexample.Step::worker))
-                .lines();
-    }
-
-    private static Stream<Instant> phaseStartTimes(List<Event> events) {
-        return events.stream().filter(Event.Phase.class::isInstance).map(Event::at);
-    }
-
     private static List<Event.Output> lastPrinted(List<Event.Output> output, Size size) {
         List<Event.Output> printed = output.stream()
                 .filter(event -> event.entry().kind() == Kind.LINE
@@ -137,27 +92,21 @@ public record FailureDetails(List<Row> rows, Optional<String> worker) {
         return printed.subList(Math.max(0, printed.size() - size.lines), printed.size());
     }
 
-    /**
-     * Adds the rows about the workers' threads, client settings and client calls. If there is a counterexample, it selects the workers
-     * whose threads are shown, and the calls are omitted because the counterexample already lists them.
-     */
-    private static void addClients(List<Row> rows, ClientDetails clients, Optional<Counterexample> example, Size size) {
+    private static void addClients(List<Row> rows, ClientDetails clients, Size size) {
         clients.secondsWaited().ifPresent(seconds -> {
-            List<String> threads = first(clients.threads(example, size.codeWidth()), size.frames);
+            List<String> threads = first(clients.threads(size.codeWidth()), size.frames);
             rows.add(new Row(
                     Message.of("waited"),
                     Message.of(threads.isEmpty() ? "{0} s" : "{0} s; then your threads were here:", seconds)));
             addGroup(rows, "", threads);
         });
         addGroup(rows, Message.of("settings"), first(clients.settings(), size.lines + 1));
-        if (example.isEmpty()) {
-            addGroup(
-                    rows,
-                    Message.of("calls"),
-                    first(clients.calls(), size.lines + 1).stream()
-                            .map(text -> OutputText.cut(Translator.current().value(text), MAX_HEADLINE))
-                            .toList());
-        }
+        addGroup(
+                rows,
+                Message.of("calls"),
+                first(clients.calls(), size.lines + 1).stream()
+                        .map(text -> OutputText.cut(Translator.current().value(text), MAX_HEADLINE))
+                        .toList());
     }
 
     private static <T> List<T> first(List<T> all, int count) {
