@@ -21,10 +21,10 @@ import quorumbook.labs.history.History;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample;
 import quorumbook.repl.page.failure.FailurePage;
-import quorumbook.repl.page.failure.Lane;
 import quorumbook.repl.page.failure.Row;
 import quorumbook.repl.page.failure.StateItem;
 import quorumbook.repl.page.failure.StatePanel;
+import quorumbook.repl.page.timeline.Lane;
 import quorumbook.repl.page.timeline.Timeline;
 
 /** Reads the drawing of every recorded failure as a learner does. The replies of the real servers are the reference. */
@@ -147,7 +147,7 @@ class RecordedOrderTest {
             }
             // Writes of the lab's that share a step may undo each other.
             boolean hasWritesOfLab = row.marks().stream()
-                            .filter(mark -> mark.isArrow() && mark.from().role() == Lane.Role.LAB)
+                            .filter(mark -> mark.isArrow() && mark.from().kind() == Lane.Kind.WORKBOOK)
                             .count()
                     > 1;
             if (hasWritesOfLab

@@ -1,9 +1,10 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.failure.Diagram
 @import quorumbook.repl.page.failure.FailurePage
-@import quorumbook.repl.page.failure.Lane
 @import quorumbook.repl.page.failure.Mark
 @import quorumbook.repl.page.failure.Row
+@import quorumbook.repl.page.timeline.Lane
+@import quorumbook.repl.page.timeline.Markup
 @param FailurePage page
 !{var names = page.names();}
 !{Diagram diagram = page.diagram();}
@@ -11,7 +12,7 @@
     <div class="scroll" tabindex="0" role="group" aria-label="${Texts.of("Sequence diagram")}">
         <div class="lanes" aria-hidden="true">
             @for(Lane lane : diagram.lanes())
-                <span class="${FailurePage.cssClass(lane.role())}" style="--x:${diagram.position(lane)}%;--width:${diagram.width(lane)}%">${names.apply(lane.name())}</span>
+                <span class="${Markup.cssClass(lane.kind())}" style="--x:${diagram.position(lane)}%;--width:${diagram.width(lane)}%">${names.apply(lane.name())}</span>
             @endfor
         </div>
         <ol>
@@ -23,7 +24,7 @@
                     @if(row.number() > 0)<small class="number">${row.number()}</small>@endif
                     @for(Mark mark : row.marks())
                         !{int from = diagram.position(mark.from()); int to = diagram.position(mark.to());}
-                        <p class="${mark.isArrow() ? from < to ? "arrow rightward" : "arrow leftward" : "label"} ${FailurePage.cssClass(mark.shape())} from-${FailurePage.cssClass(mark.from().role())}" style="--left:${Math.min(from, to)}%;--right:${Math.max(from, to)}%">
+                        <p class="${mark.isArrow() ? from < to ? "arrow rightward" : "arrow leftward" : "label"} ${Markup.cssClass(mark.shape())} from-${Markup.cssClass(mark.from().kind())}" style="--left:${Math.min(from, to)}%;--right:${Math.max(from, to)}%">
                             <span class="spoken">${names.apply(mark.spoken())}</span>
                             <span class="words" data-headline="${mark.shape() == Mark.Shape.VIOLATION ? Texts.of(page.check().headline()) : null}">${mark.shortText(names)}</span>
                         </p>

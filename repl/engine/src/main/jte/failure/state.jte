@@ -1,6 +1,7 @@
 @import quorumbook.labs.text.Texts
 @import quorumbook.repl.page.failure.FailurePage
 @import quorumbook.repl.page.failure.StatePanel
+@import quorumbook.repl.page.timeline.Markup
 @param FailurePage page
 !{var names = page.names();}
 @if(!page.state().isEmpty())
@@ -9,7 +10,7 @@
         <ul class="scroll" tabindex="0" aria-label="${Texts.of("The state after this step")}">
             @for(StatePanel.Shown shown : page.state())
                 !{var item = shown.item();}
-                <li class="${FailurePage.cssClass(item.kind())}" style="--depth:${item.depth()}" data-from="${shown.from()}" data-until="${shown.until()}" data-removed="${shown.isRemoved()}" hidden="${!shown.isAt(page.diagram().rows().size() - 1)}">
+                <li class="${Markup.cssClass(item.kind())}" style="--depth:${item.depth()}" data-from="${shown.from()}" data-until="${shown.until()}" data-removed="${shown.isRemoved()}" hidden="${!shown.isAt(page.diagram().rows().size() - 1)}">
                     <b>${names.apply(item.name())}</b>
                     @if(!item.value().isEmpty())<code>${item.value()}</code>@endif
                     @for(var tag : item.tags())<small class="${tag.style()}">${tag.text()}</small>@endfor

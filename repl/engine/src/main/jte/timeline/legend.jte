@@ -1,6 +1,6 @@
 @import quorumbook.labs.text.Texts
-@import quorumbook.repl.page.timeline.Drawing
 @import quorumbook.repl.page.timeline.HtmlTimeline
+@import quorumbook.repl.page.timeline.Markup
 @import quorumbook.repl.page.timeline.State
 @param HtmlTimeline view
 <ul class="legend">
@@ -11,7 +11,7 @@
 <ul class="legend">
     @for(var state : view.drawing().states())
         @if(state != State.IS_THERE)
-            <li><svg aria-hidden="true"><line class="${Drawing.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.description()}</li>
+            <li><svg aria-hidden="true"><line class="${Markup.cssClass(state)}" x1="50%" x2="50%" y2="100%"/></svg> ${state.description()}</li>
         @endif
     @endfor
     @if(view.timeline().faults().stream().anyMatch(fault -> !fault.lanes().isEmpty()))

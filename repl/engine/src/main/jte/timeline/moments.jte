@@ -8,8 +8,8 @@
 <tbody>
 @for(var moment : view.timeline().moments())
     !{var start = rowStarts.get(moment.number());}
-    <tr id="${view.naming().tableRowId(moment)}">
-        <th scope="row" class="number">@if(start == null)${moment.number()}@else<a href="#${view.naming().pictureRowId(start)}">${moment.number()}</a>@endif</th>
+    <tr id="${view.tableRowId(moment)}">
+        <th scope="row" class="number">@if(start == null)${moment.number()}@else<a href="#${view.pictureRowId(start)}">${moment.number()}</a>@endif</th>
         <td class="number">${view.time(moment.number())}</td>
         <td>${view.laneNames(moment)}</td>
         <td class="what">${moment.description()}@for(var claim : moment.failedClaims())${" "}<strong class="broken">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor</td>

@@ -2,6 +2,7 @@
 @import quorumbook.repl.i18n.Translator
 @import quorumbook.repl.page.timeline.HtmlPage
 @import quorumbook.repl.page.timeline.HtmlTimeline
+@import quorumbook.repl.page.timeline.Markup
 @param HtmlPage page
 <!DOCTYPE html>
 <html lang="${Translator.current().language()}">
@@ -10,7 +11,7 @@
     <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <title>${Texts.of("{0}: timeline", page.title())}</title>
-    <style>$unsafe{HtmlTimeline.resource("page.css") + HtmlTimeline.style()}</style>
+    <style>$unsafe{Markup.resource(HtmlPage.class, "page.css") + HtmlTimeline.style()}</style>
 </head>
 <body>
 <a class="skip" href="#moments">${Texts.of("To the list of moments")}</a>

@@ -3,7 +3,7 @@
 @import quorumbook.repl.page.timeline.HtmlTimeline
 @param HtmlTimeline view
 !{var drawing = view.drawing();}
-<div class="picture${drawing.laneNamesFit() ? "" : " narrow-lanes"}" style="--lanes: ${Math.max(1, drawing.lanes().size())}; --lane: ${drawing.laneWidth()}px" role="region" aria-label="${Texts.of("{0}, key moments", view.naming().accessibleName())}">
+<div class="picture${drawing.laneNamesFit() ? "" : " narrow-lanes"}" style="--lanes: ${Math.max(1, drawing.lanes().size())}; --lane: ${drawing.laneWidth()}px" role="region" aria-label="${Texts.of("{0}, key moments", view.accessibleName())}">
 <div class="lane-head" aria-hidden="true"><div class="names">
     @for(var lane : drawing.lanes())
         <span title="${lane.name()}: ${lane.kind().description()}"><span>${lane.name()}</span></span>
@@ -12,8 +12,8 @@
 <ol class="key-moments">
 @for(var row : drawing.rows())
     !{int number = row.first().number();}
-    <li id="${view.naming().pictureRowId(row.first())}" class="${Drawing.rowCssClass(row)}">
-        <a href="#${view.naming().tableRowId(row.first())}" aria-label="${Texts.of("Moment {0}", number)}">${number}</a>
+    <li id="${view.pictureRowId(row.first())}" class="${Drawing.rowCssClass(row)}">
+        <a href="#${view.tableRowId(row.first())}" aria-label="${Texts.of("Moment {0}", number)}">${number}</a>
         <span class="elapsed">${view.time(number)}</span>
         <%-- The upper half of a lane shows its state before the row, and the lower half its state after it. --%>
         <span class="lanes"><svg aria-hidden="true">
@@ -29,7 +29,7 @@
         </svg></span>
         <%-- A report links to each moment at which a check broke, not only to the first of a row. --%>
         !{var linked = row.moments().subList(1, row.failedClaims().isEmpty() ? 1 : row.moments().size());}
-        <span class="mark-label">${row.description()}@for(var claim : row.failedClaims())${" "}<strong class="broken-words">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor@for(var moment : linked)<span id="${view.naming().pictureRowId(moment)}"></span>@endfor</span>
+        <span class="mark-label">${row.description()}@for(var claim : row.failedClaims())${" "}<strong class="broken-words">✗ ${Texts.of("Broken here: {0}", claim)}</strong>@endfor@for(var moment : linked)<span id="${view.pictureRowId(moment)}"></span>@endfor</span>
     </li>
 @endfor
 </ol>

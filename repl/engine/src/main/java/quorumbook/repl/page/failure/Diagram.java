@@ -6,9 +6,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.timeline.Lane;
 
 /** The lanes and rows of a sequence diagram. Positions are percentages of the diagram's width. */
 public record Diagram(List<Lane> lanes, List<Row> rows) {
+    /** The lane of the exercise's own clients. */
+    static final Lane EXERCISE = new Lane(Lane.Kind.WORKBOOK, Texts.of("other clients"));
+
+    private static final Comparator<Lane> PROGRAMS_FIRST = Comparator.comparing(
+                    (Lane lane) -> lane.kind() != Lane.Kind.CLIENT)
+            .thenComparing(Comparator.naturalOrder());
+
     private static final int FIRST_PROGRAM_POSITION = 10;
     private static final int PROGRAMS_WIDTH = 58;
     private static final int MAX_PROGRAM_GAP = 19;
@@ -19,33 +27,33 @@ public record Diagram(List<Lane> lanes, List<Row> rows) {
     static Diagram of(Lane server, List<Row> rows) {
         Stream<Lane> used = rows.stream()
                 .flatMap(row -> row.marks().stream())
-                .filter(mark -> mark.isArrow() || !mark.from().equals(Lane.LAB))
+                .filter(mark -> mark.isArrow() || !mark.from().equals(EXERCISE))
                 .flatMap(mark -> Stream.of(mark.from(), mark.to()));
         return new Diagram(
                 Stream.concat(used, Stream.of(server))
                         .distinct()
-                        .sorted(Comparator.comparing(Lane::role).thenComparing(Lane::name))
+                        .sorted(PROGRAMS_FIRST)
                         .toList(),
                 rows);
     }
 
     /** The lane's horizontal position. The lanes of programs are close together, which leaves room for the labels of their requests. */
     public int position(Lane lane) {
-        return switch (lane.role()) {
-            case PROGRAM -> Math.min(FIRST_PROGRAM_POSITION, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
-            case SERVER -> lanes.contains(Lane.LAB) ? SERVER_POSITION : EXERCISE_POSITION;
-            case LAB -> EXERCISE_POSITION;
+        return switch (lane.kind()) {
+            case CLIENT -> Math.min(FIRST_PROGRAM_POSITION, width(lane) / 2 + 1) + lanes.indexOf(lane) * width(lane);
+            case SERVER -> lanes.contains(EXERCISE) ? SERVER_POSITION : EXERCISE_POSITION;
+            default -> EXERCISE_POSITION;
         };
     }
 
     /** The width that is available for the lane's name. */
     public int width(Lane lane) {
-        return lane.role() == Lane.Role.PROGRAM
+        return lane.kind() == Lane.Kind.CLIENT
                 ? Math.min(
                         MAX_PROGRAM_GAP,
                         PROGRAMS_WIDTH
                                 / (int) lanes.stream()
-                                        .filter(each -> each.role() == Lane.Role.PROGRAM)
+                                        .filter(each -> each.kind() == Lane.Kind.CLIENT)
                                         .count())
                 : EXERCISE_POSITION - SERVER_POSITION;
     }

@@ -19,6 +19,7 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
 import quorumbook.repl.page.timeline.FailureDetails;
+import quorumbook.repl.page.timeline.Lane;
 
 /** Builds a diagram's rows from the steps of a {@link Counterexample}, and adds the events and writes between those steps. */
 final class DiagramRows {
@@ -64,7 +65,7 @@ final class DiagramRows {
         builder.steps.forEach(builder::addStep);
         builder.operations.flushTo(builder.rows);
         Event last = episode.events().get(episode.events().size() - 1);
-        Mark violation = Mark.note(Shape.VIOLATION, Lane.LAB, Texts.of("The check fails here."));
+        Mark violation = Mark.note(Shape.VIOLATION, Diagram.EXERCISE, Texts.of("The check fails here."));
         builder.rows.add(new Row(last.at(), Optional.of(last), 0, List.of(violation), lastLines, ""));
         return builder.rows;
     }
@@ -99,7 +100,7 @@ final class DiagramRows {
         while (!lostCommits.isEmpty() && lostCommits.element().at().isBefore(row.at())) {
             Event.ClientCalled commit = lostCommits.remove();
             String text = (commit.call().operation() + " " + commit.call().details()).strip();
-            Mark lost = new Mark(Shape.LOST_REQUEST, Lane.program(commit.worker()), server, text);
+            Mark lost = new Mark(Shape.LOST_REQUEST, Lane.client(commit.worker()), server, text);
             rows.add(new Row(
                     commit.at(),
                     Optional.of(commit),
@@ -118,7 +119,7 @@ final class DiagramRows {
     }
 
     private List<Mark> marks(Step step) {
-        Lane worker = Lane.program(step.worker());
+        Lane worker = Lane.client(step.worker());
         if (step.event() instanceof Event.Requested request) {
             return requestAndReply(step, request.ok(), episode.isLost(request));
         }
@@ -135,8 +136,8 @@ final class DiagramRows {
         }
         return List.of(
                 switch (step.kind()) {
-                    case SCENARIO -> Mark.note(Shape.SCENARIO, Lane.LAB, step.label());
-                    case DISTURBANCE -> Mark.note(Shape.DISTURBANCE, Lane.LAB, step.label());
+                    case SCENARIO -> Mark.note(Shape.SCENARIO, Diagram.EXERCISE, step.label());
+                    case DISTURBANCE -> Mark.note(Shape.DISTURBANCE, Diagram.EXERCISE, step.label());
                     default -> Mark.note(Shape.NOTE, worker, step.label());
                 });
     }
@@ -146,7 +147,7 @@ final class DiagramRows {
     }
 
     private List<Mark> requestAndReply(Step step, boolean ok, boolean lost) {
-        Lane worker = Lane.program(step.worker());
+        Lane worker = Lane.client(step.worker());
         if (step.reply().isEmpty()) {
             // A producer with acks=0 gets no reply.
             return List.of(new Mark(lost ? Shape.LOST_REQUEST : Shape.REQUEST, worker, server, step.label()));
@@ -158,7 +159,7 @@ final class DiagramRows {
 
     private Optional<Mark> markOfOtherEvent(Event event) {
         if (event instanceof Event.Gone gone) {
-            Lane worker = Lane.program(gone.client());
+            Lane worker = Lane.client(gone.client());
             String why = Texts.of(gone.why());
             return Optional.of(
                     Mark.note(Shape.END, worker, why.equals("killed") ? Texts.of("{0} {1}", worker.name(), why) : why));
@@ -212,7 +213,7 @@ final class DiagramRows {
     }
 
     private static Optional<Mark> exerciseMark(Shape shape, String text) {
-        return Optional.of(Mark.note(shape, Lane.LAB, text));
+        return Optional.of(Mark.note(shape, Diagram.EXERCISE, text));
     }
 
     /**
@@ -225,7 +226,7 @@ final class DiagramRows {
         }
         markOf(write).ifPresent(mark -> {
             Row last = rows.get(rows.size() - 1);
-            if (last.marks().stream().allMatch(each -> each.from().role() != Lane.Role.PROGRAM)
+            if (last.marks().stream().allMatch(each -> each.from().kind() != Lane.Kind.CLIENT)
                     && !last.has(Shape.WATCH_EVENT)) {
                 rows.set(
                         rows.size() - 1,
@@ -249,6 +250,6 @@ final class DiagramRows {
         };
         return request.isEmpty() || !write.client().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Mark(Shape.REQUEST, Lane.LAB, server, request));
+                : Optional.of(new Mark(Shape.REQUEST, Diagram.EXERCISE, server, request));
     }
 }

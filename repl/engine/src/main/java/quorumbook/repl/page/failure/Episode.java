@@ -18,6 +18,7 @@ import quorumbook.labs.search.Counterexample;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Steps;
 import quorumbook.repl.page.timeline.Failure;
+import quorumbook.repl.page.timeline.Lane;
 import quorumbook.repl.page.timeline.OutputText;
 
 /**
@@ -44,7 +45,7 @@ record Episode(
                 .limit(1)
                 .flatMap(event -> ((Event.WritesSeen) event).writes().stream())
                 .toList();
-        Lane server = new Lane(Lane.Role.SERVER, system);
+        Lane server = new Lane(Lane.Kind.SERVER, system);
         List<Step> steps = isSearchCase
                 ? failure.counterexample().map(Counterexample::steps).orElse(List.of())
                 : Steps.of(events);

@@ -2,9 +2,6 @@ package quorumbook.repl.page.failure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,8 +9,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -126,17 +121,8 @@ public record FailurePage(
                 .flatMap(texts -> texts));
     }
 
-    public static String cssClass(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     public static String resource(String name) {
-        try (InputStream in = FailurePage.class.getResourceAsStream(name)) {
-            // A browser computes the script's hash with LF line endings, even if the Git checkout has CRLF.
-            return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Markup.resource(FailurePage.class, name);
     }
 
     /** The hash for the page's Content Security Policy, which allows only this script to run. */

@@ -2,6 +2,7 @@ package quorumbook.repl.page.failure;
 
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.look.Columns;
+import quorumbook.repl.page.timeline.Lane;
 import quorumbook.repl.page.timeline.ShortNames;
 
 /** An arrow between two lanes, or a note. A note has the same lane as {@code from} and {@code to}. */

@@ -15,6 +15,7 @@ import quorumbook.labs.history.Request;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.page.failure.Mark.Shape;
+import quorumbook.repl.page.timeline.Lane;
 
 /**
  * Builds the diagram rows for the client operations of a scripted trial. There may be thousands, so similar operations share a row if no
@@ -64,7 +65,7 @@ final class OperationRows {
 
     void flushTo(List<Row> rows) {
         groups.forEach((group, ends) -> {
-            Lane client = Lane.program(group.client());
+            Lane client = Lane.client(group.client());
             String request = describe(
                     Objects.requireNonNull(invocationsById.get(ends.get(0).operation()))
                             .request(),

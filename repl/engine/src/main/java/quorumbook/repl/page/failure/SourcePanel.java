@@ -1,25 +1,22 @@
 package quorumbook.repl.page.failure;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.lang.model.SourceVersion;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.repl.page.look.Lexer;
+import quorumbook.repl.page.look.StyledText;
+import quorumbook.repl.page.look.TextStyle;
+import quorumbook.repl.page.timeline.Markup;
 
 /**
  * The panel of a failure page that lists the learner's source, and highlights the lines that the diagram's steps refer to. A line is
  * highlighted only if its text matches the text that the history recorded.
  */
 public final class SourcePanel {
-    /** Used only for syntax colouring, so it is enough to recognise a line of a block comment by its leading star. */
-    private static final Pattern TOKEN = Pattern.compile(
-            "(?<comment>//.*|^\\s*+/?\\*.*)|(?<string>\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)')|(?<word>\\w++)");
-
     private static final int MAX_COLOURED_LINE = 400;
 
     private final List<Listing> listings;
@@ -97,19 +94,22 @@ public final class SourcePanel {
     }
 
     public static List<Token> tokens(String line) {
-        List<Token> tokens = new ArrayList<>();
-        int done = 0;
-        Matcher found = TOKEN.matcher(line.length() > MAX_COLOURED_LINE ? "" : line);
-        while (found.find()) {
-            String style =
-                    found.group("comment") != null ? "comment" : found.group("word") == null ? "string" : "keyword";
-            if (!style.equals("keyword") || SourceVersion.isKeyword(found.group())) {
-                tokens.add(new Token("", line.substring(done, found.start())));
-                tokens.add(new Token(style, found.group()));
-                done = found.end();
-            }
+        if (line.length() > MAX_COLOURED_LINE) {
+            return List.of(new Token("", line));
         }
-        tokens.add(new Token("", line.substring(done)));
-        return tokens;
+        // Each line is coloured alone, so a line inside a block comment is known only by its leading star.
+        if (line.stripLeading().startsWith("*")) {
+            return List.of(new Token("comment", line));
+        }
+        return Lexer.JAVA.runs(line).stream()
+                .map(run -> new Token(isColoured(run) ? Markup.cssClass(run.style()) : "", run.text()))
+                .toList();
+    }
+
+    /** A word such as {@code record} stays plain, because in Kafka's programs it is mostly a variable. */
+    private static boolean isColoured(StyledText run) {
+        return run.style() == TextStyle.COMMENT
+                || run.style() == TextStyle.STRING
+                || (run.style() == TextStyle.KEYWORD && SourceVersion.isKeyword(run.text()));
     }
 }

@@ -118,21 +118,17 @@ public final class Drawing {
         if (timeline.hasFault(lane, number)) {
             lines.add("band");
         }
-        timeline.state(lane, number).map(Drawing::cssClass).ifPresent(lines::add);
+        timeline.state(lane, number).map(Markup::cssClass).ifPresent(lines::add);
         return lines;
     }
 
-    public static String cssClass(State state) {
-        return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     public static String cssClass(Sign sign) {
-        return switch (sign) {
-            case LEADS -> "lead";
-            case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> "good";
-            case DOWN, FAULT, GONE, UNPROVED, LOST -> "bad";
-            case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> "warn";
-            case SEEN -> "quiet";
+        return switch (sign.tone()) {
+            case STRONG -> "lead";
+            case GOOD -> "good";
+            case BAD -> "bad";
+            case WARNING -> "warn";
+            case FAINT -> "quiet";
             default -> "plain";
         };
     }

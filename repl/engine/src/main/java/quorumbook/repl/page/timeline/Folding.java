@@ -28,8 +28,9 @@ final class Folding {
         return new Folding(timeline).folded();
     }
 
-    private Timeline folded() {
-        List<Moment> all = timeline.moments();
+    /** Splits the moments into the series that are merged, and single moments. */
+    static List<List<Moment>> series(List<Moment> all) {
+        List<List<Moment>> series = new ArrayList<>();
         int from = 0;
         while (from < all.size()) {
             int to = from;
@@ -37,13 +38,18 @@ final class Folding {
                 to++;
             }
             int next = to - from >= MIN_MERGED ? to : from + 1;
-            moments.add(merged(all.subList(from, next)));
-            for (int each = from; each < next; each++) {
-                newNumbers[each] = moments.size();
-            }
+            series.add(all.subList(from, next));
             from = next;
         }
-        newNumbers[all.size()] = moments.size() + 1;
+        return series;
+    }
+
+    private Timeline folded() {
+        for (List<Moment> each : series(timeline.moments())) {
+            moments.add(merged(each));
+            each.forEach(moment -> newNumbers[moment.number() - 1] = moments.size());
+        }
+        newNumbers[timeline.moments().size()] = moments.size() + 1;
         return new Timeline(
                 timeline.lanes(),
                 moments,

@@ -6,8 +6,8 @@ import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
 /**
- * One column of a timeline, with the events of a server, a client or another participant. Lanes sort by kind, with the servers first, in
- * the order of their numbers.
+ * One column of a timeline or of a failure's sequence diagram, with the events of a server, a client or another participant. Lanes sort by
+ * kind, with the servers first, in the order of their numbers.
  */
 public record Lane(Kind kind, String name) implements Comparable<Lane> {
     static final Lane LEARNER = new Lane(Kind.LEARNER, Texts.of("you"));
@@ -42,7 +42,7 @@ public record Lane(Kind kind, String name) implements Comparable<Lane> {
         return new Lane(Kind.SERVER, server.toString());
     }
 
-    static Lane client(String name) {
+    public static Lane client(String name) {
         return new Lane(Kind.CLIENT, WorkerNames.translatable(name));
     }
 

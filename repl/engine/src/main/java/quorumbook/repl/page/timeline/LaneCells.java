@@ -1,5 +1,6 @@
 package quorumbook.repl.page.timeline;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import quorumbook.repl.page.Span;
@@ -18,8 +19,9 @@ final class LaneCells {
         this.laneWidth = laneWidth;
         List<Moment> moments = timeline.moments();
         this.numberColumns = Math.max(2, Integer.toString(moments.size()).length());
-        this.timeColumns =
-                moments.isEmpty() ? 0 : time(moments.get(moments.size() - 1)).length();
+        this.timeColumns = moments.isEmpty()
+                ? 0
+                : timeline.timeOf(moments.get(moments.size() - 1)).length();
     }
 
     /** The number of terminal columns before the first lane. */
@@ -30,16 +32,33 @@ final class LaneCells {
     List<Span> numberAndTime(Moment moment, Tone tone) {
         return List.of(
                 new Span(tone, padded(Integer.toString(moment.number()), numberColumns)),
-                new Span(tone, "  " + padded(time(moment), timeColumns) + "  "));
+                new Span(tone, "  " + padded(timeline.timeOf(moment), timeColumns) + "  "));
     }
 
-    /** The column before the first lane, which flags a moment at which a check failed. */
-    static Span margin(Moment moment) {
-        return moment.failedClaims().isEmpty() ? Span.plain(" ") : Span.bad("✗");
+    /** The cells of the row that shows these moments, after a column that flags a failed check. */
+    List<Span> row(List<Lane> lanes, List<Moment> moments) {
+        Moment first = moments.get(0);
+        List<Span> spans = new ArrayList<>();
+        spans.add(first.failedClaims().isEmpty() ? Span.plain(" ") : Span.bad("✗"));
+        for (Lane lane : lanes) {
+            spans.add(moments.stream()
+                    .flatMap(moment -> moment.markIn(lane).stream())
+                    .findFirst()
+                    .map(mark -> mark(mark, first))
+                    .orElseGet(() -> line(lane, first.number() - 1)));
+        }
+        return spans;
+    }
+
+    /** The cells beside the further lines of a row's text. */
+    List<Span> below(List<Lane> lanes, int number) {
+        List<Span> spans = new ArrayList<>(List.of(Span.plain(" ")));
+        lanes.forEach(lane -> spans.add(line(lane, number)));
+        return spans;
     }
 
     Span mark(Mark mark, Moment moment) {
-        return new Span(moment.failedClaims().isEmpty() ? tone(mark.sign()) : Tone.BAD, cell(mark.glyph()));
+        return new Span(moment.failedClaims().isEmpty() ? mark.sign().tone() : Tone.BAD, cell(mark.glyph()));
     }
 
     Span empty() {
@@ -68,22 +87,6 @@ final class LaneCells {
 
     private String cell(char glyph) {
         return glyph + " ".repeat(laneWidth - 1);
-    }
-
-    private static Tone tone(Sign sign) {
-        return switch (sign) {
-            case LEADS -> Tone.STRONG;
-            case VOTES, SESSION, LOCKED_IN, TYPED -> Tone.CODE;
-            case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> Tone.GOOD;
-            case DOWN, FAULT, GONE, UNPROVED, LOST -> Tone.BAD;
-            case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> Tone.WARNING;
-            case SEEN -> Tone.FAINT;
-            default -> Tone.PLAIN;
-        };
-    }
-
-    private String time(Moment moment) {
-        return LanePage.seconds(timeline.elapsedUntil(moment));
     }
 
     private static String padded(String text, int columns) {

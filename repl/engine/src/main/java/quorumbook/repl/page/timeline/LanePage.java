@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import quorumbook.labs.text.Texts;
@@ -21,7 +20,6 @@ import quorumbook.repl.page.look.Columns;
  */
 public final class LanePage {
     private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
-    private static final int MIN_MERGED = 4;
     private static final int EXCERPT_RADIUS = 7;
     private static final int LEGEND_COLUMNS = 78;
     private static final int FEW_LANES = 8;
@@ -68,25 +66,14 @@ public final class LanePage {
     private Page page(int first, int last, int focusedNumber) {
         List<Part.LaneRow> rows = new ArrayList<>(header(first));
         List<Moment> shownMoments = timeline.moments().subList(first - 1, last);
-        int index = 0;
-        while (index < shownMoments.size()) {
-            int mergedCount = focusedNumber > 0 ? 1 : mergedCount(shownMoments, index);
-            List<Moment> group = shownMoments.subList(index, index + mergedCount);
+        List<List<Moment>> groups =
+                focusedNumber > 0 ? shownMoments.stream().map(List::of).toList() : Folding.series(shownMoments);
+        for (List<Moment> group : groups) {
             pauseBefore(group.get(0)).ifPresent(rows::add);
-            rows.add(mergedCount == 1 ? row(group.get(0), focusedNumber) : row(group));
-            index += mergedCount;
+            rows.add(group.size() == 1 ? row(group.get(0), focusedNumber) : row(group));
         }
         rows.addAll(legend(shownMoments));
         return Page.builder().lanes(rows).build();
-    }
-
-    /** The number of moments, starting at index {@code from}, that share one row. */
-    private static int mergedCount(List<Moment> moments, int from) {
-        int to = from;
-        while (to < moments.size() && moments.get(to).isRoutineSuccess()) {
-            to++;
-        }
-        return to - from >= MIN_MERGED ? to - from : 1;
     }
 
     /** The heading rows, in which each lane's name is above its column. */
@@ -128,7 +115,8 @@ public final class LanePage {
             text.add(Span.bad(Texts.of(". Broken here: {0}", Texts.join(" ", moment.failedClaims()))));
         }
         List<Span> numberAndTime = cells.numberAndTime(moment, isFocused ? Tone.STRONG : Tone.FAINT);
-        return new Part.LaneRow(numberAndTime, laneCells(List.of(moment)), lineCellsBelow(moment.number()), text);
+        return new Part.LaneRow(
+                numberAndTime, cells.row(lanes, List.of(moment)), cells.below(lanes, moment.number()), text);
     }
 
     private Part.LaneRow row(List<Moment> group) {
@@ -144,7 +132,10 @@ public final class LanePage {
                 "{0} operations of {1} acknowledged ({2} to {3}), the last: {4}",
                 group.size(), clients, first.number(), last.number(), last.description());
         return new Part.LaneRow(
-                numberAndTime, laneCells(group), lineCellsBelow(last.number()), List.of(Span.plain(description)));
+                numberAndTime,
+                cells.row(lanes, group),
+                cells.below(lanes, last.number()),
+                List.of(Span.plain(description)));
     }
 
     /** The row that represents a long time without events before {@code next}, if there was such a time. */
@@ -159,32 +150,9 @@ public final class LanePage {
         }
         List<Span> laneSpans = new ArrayList<>();
         laneSpans.add(Span.plain(indent()));
-        laneSpans.addAll(lines(before.number()));
-        laneSpans.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", seconds(pause))));
+        lanes.forEach(lane -> laneSpans.add(cells.line(lane, before.number())));
+        laneSpans.add(Span.faint(Texts.of("⋮ {0} in which nothing happened", Timeline.format(pause))));
         return Optional.of(rowWithoutText(laneSpans));
-    }
-
-    private List<Span> laneCells(List<Moment> moments) {
-        Moment first = moments.get(0);
-        List<Span> laneSpans = new ArrayList<>(List.of(LaneCells.margin(first)));
-        for (Lane lane : lanes) {
-            Optional<Mark> mark = moments.stream()
-                    .flatMap(moment -> moment.markIn(lane).stream())
-                    .findFirst();
-            laneSpans.add(
-                    mark.map(each -> cells.mark(each, first)).orElseGet(() -> cells.line(lane, first.number() - 1)));
-        }
-        return laneSpans;
-    }
-
-    private List<Span> lineCellsBelow(int number) {
-        List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
-        below.addAll(lines(number));
-        return below;
-    }
-
-    private List<Span> lines(int number) {
-        return lanes.stream().map(lane -> cells.line(lane, number)).toList();
     }
 
     /** Explains the symbols that occur in these moments. */
@@ -203,12 +171,5 @@ public final class LanePage {
         }
         rows.add(rowWithoutText(List.of(Span.faint(line.toString()))));
         return rows;
-    }
-
-    static String seconds(Duration time) {
-        double seconds = time.toMillis() / 1000.0;
-        return seconds < 600
-                ? String.format(Locale.ROOT, "%.2f s", seconds)
-                : String.format(Locale.ROOT, "%d min %d s", time.toMinutes(), time.toSecondsPart());
     }
 }

@@ -1,10 +1,31 @@
 package quorumbook.repl.page.timeline;
 
-/** Escapes untrusted text for HTML and SVG, so that a browser displays it and never interprets it as markup. */
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Prepares values for their place in HTML and SVG. */
 public final class Markup {
     private Markup() {}
 
-    /** Escapes the text for use in an element's content or in a quoted attribute. */
+    public static String cssClass(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** A style sheet or script beside {@code owner}, to be included in a page. */
+    public static String resource(Class<?> owner, String name) {
+        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
+            // A browser computes a script's hash with LF line endings, even if the Git checkout has CRLF.
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Escapes untrusted text for an element's content or a quoted attribute, so that a browser never interprets it as markup. */
     public static String escaped(String text) {
         StringBuilder safe = new StringBuilder(text.length() + 16);
         text.codePoints().forEach(c -> {

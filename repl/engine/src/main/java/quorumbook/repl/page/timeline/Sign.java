@@ -1,6 +1,7 @@
 package quorumbook.repl.page.timeline;
 
 import quorumbook.labs.text.Texts;
+import quorumbook.repl.page.Tone;
 
 /** The kind of a {@link Mark}, which shows one event in a timeline. Each kind has a symbol and a text for the legend. */
 public enum Sign {
@@ -39,6 +40,18 @@ public enum Sign {
     Sign(char glyph, String legendText) {
         this.glyph = glyph;
         this.legendText = legendText;
+    }
+
+    Tone tone() {
+        return switch (this) {
+            case LEADS -> Tone.STRONG;
+            case VOTES, SESSION, LOCKED_IN, TYPED -> Tone.CODE;
+            case SERVES, STARTS, HEALED, ACKNOWLEDGED, ACQUIRED -> Tone.GOOD;
+            case DOWN, FAULT, GONE, UNPROVED, LOST -> Tone.BAD;
+            case LOOKS, SILENT, PAUSED, ISOLATED, REFUSED, UNKNOWN, WAITS -> Tone.WARNING;
+            case SEEN -> Tone.FAINT;
+            default -> Tone.PLAIN;
+        };
     }
 
     public char glyph() {

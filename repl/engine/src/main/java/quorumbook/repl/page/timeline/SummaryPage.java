@@ -34,6 +34,7 @@ public final class SummaryPage {
             new DisplayMode(DisplayMode.Colours.OFF, DisplayMode.Symbols.WORDS, DisplayMode.Redrawing.APPEND_ONLY));
 
     private final List<NodeId> servers;
+    private final List<Lane> serverLanes;
     private final LaneCells cells;
     private final int laneWidth;
 
@@ -42,6 +43,7 @@ public final class SummaryPage {
                 .filter(lane -> lane.kind() == Lane.Kind.SERVER)
                 .flatMap(lane -> NodeId.parse(lane.name()).stream())
                 .toList();
+        this.serverLanes = servers.stream().map(Lane::of).toList();
         this.laneWidth = servers.stream().allMatch(server -> server.number() < 10) ? 2 : 3;
         this.cells = new LaneCells(timeline, laneWidth);
     }
@@ -116,13 +118,7 @@ public final class SummaryPage {
     }
 
     private List<Span> laneCells(SummaryRow row) {
-        List<Span> laneSpans = new ArrayList<>(List.of(LaneCells.margin(row.first())));
-        for (NodeId server : servers) {
-            Lane lane = Lane.of(server);
-            laneSpans.add(row.markIn(lane)
-                    .map(mark -> cells.mark(mark, row.first()))
-                    .orElseGet(() -> cells.line(lane, row.first().number() - 1)));
-        }
+        List<Span> laneSpans = cells.row(serverLanes, row.moments());
         Optional<Mark> other = row.marks().stream()
                 .filter(mark -> mark.lane().kind() != Lane.Kind.SERVER)
                 .findFirst();
@@ -131,8 +127,7 @@ public final class SummaryPage {
     }
 
     private List<Span> lineCellsBelow(SummaryRow row) {
-        List<Span> below = new ArrayList<>(List.of(Span.plain(" ")));
-        servers.forEach(server -> below.add(cells.line(Lane.of(server), row.lastNumber())));
+        List<Span> below = cells.below(serverLanes, row.lastNumber());
         below.add(cells.empty());
         return below;
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -92,9 +93,16 @@ public record Timeline(List<Lane> lanes, List<Moment> moments, List<StateInterva
                 .findFirst();
     }
 
-    /** The time from the first moment to {@code moment}. */
-    public Duration elapsedUntil(Moment moment) {
-        return Duration.between(startTime(), moment.at());
+    /** The time from the first moment to {@code moment}, as it is shown. */
+    String timeOf(Moment moment) {
+        return format(Duration.between(startTime(), moment.at()));
+    }
+
+    static String format(Duration time) {
+        double seconds = time.toMillis() / 1000.0;
+        return seconds < 600
+                ? String.format(Locale.ROOT, "%.2f s", seconds)
+                : String.format(Locale.ROOT, "%d min %d s", time.toMinutes(), time.toSecondsPart());
     }
 
     public Instant startTime() {
