@@ -11,6 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import quorumbook.repl.file.FolderLock;
 import quorumbook.repl.file.StoredFile;
 
@@ -41,7 +42,7 @@ public final class Journal {
     /**
      * One line.
      *
-     * @param kind {@code opened}, {@code step}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer},
+     * @param kind {@code opened}, {@code position}, {@code checked}, {@code hint}, {@code skipped}, {@code answer},
      *     {@code path}, {@code quiz} and others
      * @param lesson the lesson's id
      * @param details details that depend on the kind; tabs and line breaks are replaced by spaces
@@ -99,6 +100,15 @@ public final class Journal {
         // Lock the folder, because a lock on the journal itself would be released whenever a reader in this process
         // closes the file.
         FolderLock.runLocked(sibling("").toAbsolutePath(), () -> write(entry));
+    }
+
+    /** Appends the entries that the function derives from the present ones. No other workbook can write in between. */
+    void appendAfterReading(UnaryOperator<List<Entry>> additions) throws IOException {
+        FolderLock.runLocked(sibling("").toAbsolutePath(), () -> {
+            for (Entry entry : additions.apply(read())) {
+                write(entry);
+            }
+        });
     }
 
     /** Appends with a stream instead of a FileChannel, because an interrupt would close a channel. */

@@ -16,7 +16,7 @@ import quorumbook.repl.workbook.program.ProgramStore;
  * <ul>
  * <li>{@code programs/TRACK/.NAME.jsh.start} is a program file's initial text. A program file that still has it may be regenerated.
  * <li>{@code definitions/TRACK/NAME.jsh} of a programming exercise, and the copies of opened files in {@code NAME.jsh.opened/}, are from
- * releases up to 1.3.0. They provide the initial text of the program's file, and are never changed.
+ * releases up to 1.3.0. {@link DataMigration} makes the program's file from them, and leaves them unchanged.
  * <li>{@code .lock} in a folder is locked while a file there is read and replaced.
  * <li>{@code .open} is locked by each open workbook. Without file locks, a workbook backs up files as if another workbook were open.
  * <li>{@code failure.html} and {@code feedback/} have pages of failing cases.
@@ -43,11 +43,14 @@ record LearnerData(
         content.syllabus().lessons().stream().filter(solutions::isStored).forEach(progress.summary()::markSolved);
         Optional<Path> folder = journal.map(each -> each.sibling(".").normalize());
         LessonDefinitions definitions = new LessonDefinitions(folder, content, host.interpreters(), screen);
+        ProgramStore programs =
+                new ProgramStore(folder.orElse(temporaryFolder), content, host, definitions, TaskText.FOR_STARTERS);
+        journal.ifPresent(each -> DataMigration.run(content, each, progress.summary(), programs, host));
         LearnerData data = new LearnerData(
                 progress,
                 solutions,
                 definitions,
-                new ProgramStore(folder.orElse(temporaryFolder), content, host, definitions, TaskText.FOR_STARTERS),
+                programs,
                 new UnfinishedAttempts(journal.map(each -> each.sibling("unfinished")), screen),
                 ClassroomSetup.link(content, journal, progress.summary(), screen),
                 new FolderPresence());

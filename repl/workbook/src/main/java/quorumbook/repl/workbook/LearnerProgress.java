@@ -29,7 +29,6 @@ final class LearnerProgress {
     private final List<Journal.Entry> notReadBack = new ArrayList<>();
 
     private int offset;
-    private Optional<String> openLesson = Optional.empty();
     private boolean isWriteFailing;
 
     private LearnerProgress(Optional<Journal> journal, Screen screen) {
@@ -75,7 +74,6 @@ final class LearnerProgress {
     /** Records the verdict of a check, and stores its history. */
     void checked(LessonId lesson, Report report) {
         write("checked", lesson, report.ordinary().outcome().name().toLowerCase(Locale.ROOT));
-        // The extended check's verdict gets a separate line, which earlier releases ignore.
         report.extended()
                 .ifPresent(judged -> write("extended", lesson, judged.verdict().word()));
         if (journal.isEmpty()) {
@@ -97,22 +95,11 @@ final class LearnerProgress {
                 : Histories.in(journal.get().sibling("attempts")).latestPass(lab);
     }
 
-    /**
-     * Records a quiz answer. Earlier releases resume at the lesson of the journal's last entry. So the entry's lesson is the open lesson,
-     * and the question's lesson is in the entry's details.
-     */
     void answered(QuizAnswer answer) {
-        write(new Journal.Entry(
-                answer.at(),
-                QuizAnswer.KIND,
-                openLesson.or(progressSummary::latestLesson).orElse(""),
-                answer.details()));
+        write(new Journal.Entry(answer.at(), QuizAnswer.KIND, answer.lesson().toString(), answer.details()));
     }
 
     void write(String kind, LessonId lesson, String details) {
-        if (kind.equals("opened")) {
-            openLesson = Optional.of(lesson.toString());
-        }
         write(ProgressSummary.entry(kind, lesson.toString(), details));
     }
 

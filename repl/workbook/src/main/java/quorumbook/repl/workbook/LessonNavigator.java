@@ -78,7 +78,8 @@ public final class LessonNavigator {
         }
         ProgressSummary.Lesson saved =
                 progressSummary.lesson(last.get().toString()).orElseThrow();
-        Page page = open(last.get(), saved.seed(), savedStep(last.get())).then(offerEarlierInputs());
+        int step = savedStep(last.get(), saved);
+        Page page = open(last.get(), saved.seed(), step).then(offerEarlierInputs());
         Page solved = solvedNote(last.get());
         if (current.offer().offersRestore() && host.screen().isAttended()) {
             return Page.builder()
@@ -97,7 +98,7 @@ public final class LessonNavigator {
             return solved.then(page);
         }
         boolean begun = current.session().hasLab()
-                && (saved.step() > 0
+                && (step > 0
                         || data.programs().origin(last.get()).isPresent()
                         || data.definitions().needRestoring(last.get()));
         return begun ? Page.of(Span.faint(WELCOME_BACK)).then(page) : page;
@@ -110,12 +111,8 @@ public final class LessonNavigator {
                 : Page.empty();
     }
 
-    private int savedStep(LessonId id) {
-        Lesson lesson = content.lesson(id);
-        boolean isBuiltIn = content.customFolder()
-                .filter(course -> lesson.source().startsWith(course.root()))
-                .isEmpty();
-        return Position.stepIn(lesson, data.progress().summary(), isBuiltIn);
+    private int savedStep(LessonId id, ProgressSummary.Lesson saved) {
+        return Position.stepIn(Step.of(content.lesson(id)), saved.position());
     }
 
     /** Starts a lesson with new values. Unlike {@link #visit}, this ends the current attempt. */
@@ -164,7 +161,7 @@ public final class LessonNavigator {
         OpenLesson lesson = create(
                 id,
                 earlier.map(ProgressSummary.Lesson::seed).orElseGet(() -> preferringUnsolved(id, seeds.getAsLong())),
-                step.orElse(earlier.map(any -> savedStep(id)).orElse(0)));
+                step.orElse(earlier.map(saved -> savedStep(id, saved)).orElse(0)));
         suspended = unfinished;
         suspended.ifPresent(suspendedLesson -> suspendedLesson.autosave().saveFiles());
         if (suspended.isEmpty()) {

@@ -1,5 +1,6 @@
 package quorumbook.repl.workbook;
 
+import java.util.List;
 import java.util.Optional;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
@@ -12,9 +13,14 @@ public final class LessonStatusLabels {
     /** The label in the table of contents. A lesson without an exercise is "finished" once its last step has been shown. */
     public static Span inContents(CourseContent content, ProgressSummary progressSummary, LessonId id) {
         Optional<ProgressSummary.Lesson> lesson = progressSummary.lesson(id.toString());
-        boolean isFinished = content.lab(id).isEmpty()
-                && progressSummary.hasReached(id, Step.of(content.lesson(id)).size() - 1);
+        boolean isFinished = content.lab(id).isEmpty() && hasReachedLastStep(content, progressSummary, id);
         return isFinished ? Span.good("finished") : of(lesson);
+    }
+
+    private static boolean hasReachedLastStep(CourseContent content, ProgressSummary progressSummary, LessonId id) {
+        List<Step> steps = Step.of(content.lesson(id));
+        return progressSummary.reachedPositions(id).stream()
+                .anyMatch(position -> Position.stepIn(steps, position) == steps.size() - 1);
     }
 
     public static Span of(Optional<ProgressSummary.Lesson> lesson) {

@@ -221,9 +221,7 @@ public final class OpenLesson {
         notePosition();
     }
 
-    /** Records both the step number and the {@link Position}, because earlier releases read only the number. */
     void notePosition() {
-        note("step", Integer.toString(reading.step()));
-        note("position", reading.position());
+        note(ProgressSummary.POSITION, reading.position());
     }
 }

@@ -16,10 +16,15 @@ import quorumbook.repl.workbook.quiz.QuizAnswer;
 public final class ProgressSummary {
     static final String NOT_COMPILED = "not-compiled";
 
+    /** The kind of entry that has the {@link Position} which the learner has moved to. */
+    static final String POSITION = "position";
+
+    /** The kind of entry that lists positions of earlier visits, with the current one last. It does not make its lesson the latest. */
+    static final String VISITED = "visited";
+
     private final Map<String, Lesson> lessons = new LinkedHashMap<>();
-    private final Map<String, String> positions = new LinkedHashMap<>();
     private final Map<String, Integer> failedCompilations = new HashMap<>();
-    private final Map<String, Integer> furthestSteps = new HashMap<>();
+    private final Map<String, Set<String>> reachedPositions = new HashMap<>();
     private final Map<String, Set<Long>> passedSeeds = new HashMap<>();
     private final Set<String> answersOpened = new HashSet<>();
     private final Set<String> extendedPasses = new HashSet<>();
@@ -27,9 +32,10 @@ public final class ProgressSummary {
     private Optional<String> latestLesson = Optional.empty();
     private boolean followsCorePath;
 
-    public record Lesson(int step, long seed, LessonStatus status, int tries, int hints) {
+    /** @param position the {@link Position} at which the lesson was left */
+    public record Lesson(String position, long seed, LessonStatus status, int tries, int hints) {
         private static Lesson untouched() {
-            return new Lesson(0, 0, LessonStatus.OPENED, 0, 0);
+            return new Lesson(Position.START, 0, LessonStatus.OPENED, 0, 0);
         }
     }
 
@@ -55,11 +61,6 @@ public final class ProgressSummary {
         return Optional.ofNullable(lessons.get(id));
     }
 
-    /** The {@link Position} of that lesson's step; empty if an earlier release stored the step. */
-    Optional<String> position(String id) {
-        return Optional.ofNullable(positions.get(id));
-    }
-
     /** Whether {@code /answer} has ever shown the solution of that lesson. */
     public boolean hasOpenedAnswer(String id) {
         return answersOpened.contains(id);
@@ -78,7 +79,7 @@ public final class ProgressSummary {
         lessons.put(
                 id.toString(),
                 new Lesson(
-                        previous.step,
+                        previous.position,
                         previous.seed,
                         LessonStatus.PASSED,
                         Math.max(1, previous.tries),
@@ -93,8 +94,8 @@ public final class ProgressSummary {
         return extendedPasses.contains(id);
     }
 
-    boolean hasReached(LessonId id, int step) {
-        return furthestSteps.getOrDefault(id.toString(), -1) >= step;
+    Set<String> reachedPositions(LessonId id) {
+        return Set.copyOf(reachedPositions.getOrDefault(id.toString(), Set.of()));
     }
 
     int failedCompilations(String id) {
@@ -122,14 +123,13 @@ public final class ProgressSummary {
         }
         Lesson previous = lessons.getOrDefault(entry.lesson(), Lesson.untouched());
         lessons.put(entry.lesson(), applyEntry(previous, entry));
-        if (!IdePasses.isIdePass(entry)) {
+        if (!IdePasses.isIdePass(entry) && !entry.kind().equals(VISITED)) {
             latestLesson = Optional.of(entry.lesson());
         }
-        if (entry.kind().equals("step")) {
-            positions.remove(entry.lesson());
-            furthestSteps.merge(entry.lesson(), (int) number(entry.details(), 0), Math::max);
-        } else if (entry.kind().equals("position")) {
-            positions.put(entry.lesson(), entry.details());
+        if (entry.kind().equals(POSITION) || entry.kind().equals(VISITED)) {
+            reachedPositions
+                    .computeIfAbsent(entry.lesson(), any -> new HashSet<>())
+                    .addAll(List.of(entry.details().split(" ")));
         }
         if (entry.kind().equals("path")) {
             followsCorePath = entry.details().equals("core");
@@ -152,14 +152,14 @@ public final class ProgressSummary {
         switch (entry.kind()) {
             case "opened":
                 return new Lesson(
-                        previous.step,
+                        previous.position,
                         number(entry.details(), previous.seed),
                         previous.status,
                         previous.tries,
                         previous.hints);
-            case "step":
+            case POSITION, VISITED:
                 return new Lesson(
-                        (int) number(entry.details(), previous.step),
+                        entry.details().substring(entry.details().lastIndexOf(' ') + 1),
                         previous.seed,
                         previous.status,
                         previous.tries,
@@ -168,16 +168,17 @@ public final class ProgressSummary {
                 LessonStatus status = entry.details().startsWith("pass")
                         ? LessonStatus.PASSED
                         : better(previous.status, LessonStatus.TRIED);
-                return new Lesson(previous.step, previous.seed, status, previous.tries + 1, previous.hints);
+                return new Lesson(previous.position, previous.seed, status, previous.tries + 1, previous.hints);
             case "skipped":
                 return new Lesson(
-                        previous.step,
+                        previous.position,
                         previous.seed,
                         better(previous.status, LessonStatus.SKIPPED),
                         previous.tries,
                         previous.hints);
             case "hint":
-                return new Lesson(previous.step, previous.seed, previous.status, previous.tries, previous.hints + 1);
+                return new Lesson(
+                        previous.position, previous.seed, previous.status, previous.tries, previous.hints + 1);
             default:
                 return previous;
         }

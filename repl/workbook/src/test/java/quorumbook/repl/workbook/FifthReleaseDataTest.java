@@ -64,9 +64,10 @@ class FifthReleaseDataTest {
         ProgressSummary progressSummary = ProgressSummary.of(Journal.at(journal).read());
         Lesson lesson = content.lesson(WRITE);
 
-        assertThat(progressSummary.position(WRITE.toString())).contains("2");
+        String position = progressSummary.lesson(WRITE.toString()).orElseThrow().position();
+        assertThat(position).isEqualTo("2");
         assertThat(Step.of(lesson)
-                        .get(Position.stepIn(lesson, progressSummary, false))
+                        .get(Position.stepIn(Step.of(lesson), position))
                         .blocks())
                 .contains(lesson.runs().get(2));
     }

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import quorumbook.labs.cluster.RuntimeChoice;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.lessons.Lesson;
 import quorumbook.lessons.LessonId;
 import quorumbook.lessons.Question;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.Places;
-import quorumbook.repl.input.InputReader;
+import quorumbook.repl.page.CapturingScreen;
+import quorumbook.repl.runtime.AppContext;
 import quorumbook.repl.site.SiteFolder;
 import quorumbook.repl.site.data.FailureExample;
 import quorumbook.repl.site.data.LessonData;
-import quorumbook.repl.workbook.program.ProgramOrigin;
 import quorumbook.repl.workbook.program.Starter;
 import quorumbook.repl.workbook.quiz.QuestionProof;
 import quorumbook.repl.workbook.quiz.QuizAnswer;
@@ -87,17 +87,17 @@ class FourthReleaseDataTest {
 
     @Test
     void theCopyOfAnOpenedFileIsRead() throws IOException {
-        CourseContent content = CourseContent.of(
-                new Places(HOME, temporary.resolve("data"), temporary.resolve("state")),
-                Optional.of(RELEASED.resolve("course")));
-        ProgramOrigin origin = new ProgramOrigin(
-                new Starter(content, WRITE, TaskText.FOR_STARTERS),
-                Optional.empty(),
-                new LessonFiles(copy("data").resolve("definitions")),
-                InputReader.FOR_VALID_JAVA);
+        Journal journal = Journal.at(copy("data").resolve("progress.journal"));
+        Places places = new Places(HOME, temporary.resolve("data"), temporary.resolve("state"));
+        CourseContent content = CourseContent.of(places, Optional.of(RELEASED.resolve("course")));
 
-        assertThat(Starter.withoutTask(origin.legacyCode().orElseThrow()))
-                .startsWith("// The sign of the shop.\n\nvoid show(");
+        try (AppContext app = AppContext.begin(places, RuntimeChoice.PROCESSES);
+                Workbook workbook = new Workbook(
+                        app, content, new CapturingScreen(), Optional.of(journal), () -> 1, app::clusters)) {
+            assertThat(Starter.withoutTask(
+                            workbook.programs().file(WRITE).orElseThrow().read().text()))
+                    .startsWith("// The sign of the shop.\n\nvoid show(");
+        }
     }
 
     @Test

@@ -25,7 +25,8 @@ class IdePassesTest {
         IdePasses.record(journal, Catalogue.of(LabId.of("zookeeper/lock")), 7, "int a;");
         progress.summary();
 
-        ProgressSummary.Lesson passed = new ProgressSummary.Lesson(0, 0, ProgressSummary.LessonStatus.PASSED, 1, 0);
+        ProgressSummary.Lesson passed =
+                new ProgressSummary.Lesson(Position.START, 0, ProgressSummary.LessonStatus.PASSED, 1, 0);
         assertThat(progress.summary().lesson("zookeeper/lock")).contains(passed);
         assertThat(ProgressSummary.of(journal.read()).lesson("zookeeper/lock")).contains(passed);
         assertThat(ProgressSummary.of(journal.read()).latestLesson()).contains("zookeeper/tree");

@@ -38,30 +38,37 @@ class PositionTest {
                 LessonId.of(ID), "Title", blocks, Path.of("lesson.md"), Optional.empty(), List.of(), List.of());
     }
 
-    private static ProgressSummary journal(String id, String... lines) {
-        return ProgressSummary.of(Stream.of(lines)
+    /** The step at which the lesson opens after a journal with these lines has been converted. */
+    private int stepAfter(Lesson lesson, String... lines) {
+        String id = lesson.id().toString();
+        List<Journal.Entry> entries = Stream.of(lines)
                 .map(line -> ProgressSummary.entry(line.split(" ")[0], id, line.split(" ")[1]))
-                .toList());
+                .toList();
+        ProgressSummary summary = ProgressSummary.of(entries);
+        DataMigration.conversions(content, entries).forEach(summary::add);
+        return Position.stepIn(Step.of(lesson), summary.lesson(id).orElseThrow().position());
     }
 
     @Test
     void aReleasedStepOpensWhereItsFirstExampleIsNow() {
-        assertThat(Stream.of(0, 1, 2, 3, 4, 5, 6, 99)
-                        .map(step -> Position.stepIn(rewritten, journal(ID, "step " + step), true)))
+        assertThat(Stream.of(0, 1, 2, 3, 4, 5, 6, 99).map(step -> stepAfter(rewritten, "step " + step)))
                 .containsExactly(0, 1, 2, 5, 7, 9, 10, 10);
     }
 
     @Test
-    void aTeachersLessonKeepsItsNumberUntilItHasAPosition() {
-        assertThat(Position.stepIn(rewritten, journal(ID, "step 5"), false)).isEqualTo(5);
-        assertThat(Position.stepIn(rewritten, journal(ID, "step 5", "position task"), false))
-                .isEqualTo(9);
+    void aStepWithItsPositionOpensAtThePosition() {
+        assertThat(stepAfter(rewritten, "step 1", "step 2", "position task")).isEqualTo(9);
+    }
+
+    @Test
+    void wordsThatAreNoNumberOrPositionDoNotMoveTheLesson() {
+        assertThat(stepAfter(rewritten, "step 2", "step two")).isEqualTo(2);
+        assertThat(stepAfter(rewritten, "position somewhere")).isZero();
     }
 
     @Test
     void aStepThatAnEarlierReleaseStoredLaterReplacesThePosition() {
-        assertThat(Position.stepIn(rewritten, journal(ID, "step 9", "position task", "step 1"), true))
-                .isEqualTo(1);
+        assertThat(stepAfter(rewritten, "step 9", "position task", "step 1")).isEqualTo(1);
     }
 
     @Test
@@ -69,8 +76,7 @@ class PositionTest {
         for (LessonId id : content.syllabus().lessons()) {
             List<Step> steps = Step.of(content.lesson(id));
             for (int step = 0; step < steps.size(); step++) {
-                ProgressSummary saved = journal(id.toString(), "step 0", "position " + Position.of(steps, step));
-                assertThat(Position.stepIn(content.lesson(id), saved, true))
+                assertThat(Position.stepIn(steps, Position.of(steps, step)))
                         .as("%s", id)
                         .isEqualTo(step);
             }
@@ -82,7 +88,7 @@ class PositionTest {
         Map.of(ID, 5, "zookeeper/tree", 7, "kafka/min-in-sync", 6, "kafka/acks", 5)
                 .forEach((id, step) -> {
                     Lesson lesson = content.lesson(LessonId.of(id));
-                    int now = Position.stepIn(lesson, journal(id, "step " + step), true);
+                    int now = stepAfter(lesson, "step " + step);
                     assertThat(new Reading(lesson, Map.of(), now).isAtTask())
                             .as(id)
                             .isTrue();

@@ -28,14 +28,14 @@ class ProgressSummaryTest {
     }
 
     @Test
-    void theLastSeedAndStepAreKept() {
-        ProgressSummary.Lesson lesson = after(entry("opened", "42"), entry("step", "3"), entry("opened", "-7"));
+    void theLastSeedAndPositionAreKept() {
+        ProgressSummary.Lesson lesson = after(entry("opened", "42"), entry("position", "3"), entry("opened", "-7"));
         assertThat(lesson.seed()).isEqualTo(-7);
-        assertThat(lesson.step()).isEqualTo(3);
+        assertThat(lesson.position()).isEqualTo("3");
     }
 
     @Test
     void wordsThatAreNoNumberChangeNothing() {
-        assertThat(after(entry("step", "2"), entry("step", "two")).step()).isEqualTo(2);
+        assertThat(after(entry("opened", "2"), entry("opened", "two")).seed()).isEqualTo(2);
     }
 }

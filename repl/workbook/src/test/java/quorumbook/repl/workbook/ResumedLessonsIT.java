@@ -105,7 +105,6 @@ class ResumedLessonsIT {
     private Journal journalAt(LessonId id, int step) throws IOException {
         Journal journal = Journal.at(Files.createTempDirectory(folder, "data").resolve("journal"));
         journal.append(ProgressSummary.entry("opened", id.toString(), "1"));
-        journal.append(ProgressSummary.entry("step", id.toString(), Integer.toString(step)));
         journal.append(ProgressSummary.entry("position", id.toString(), Position.of(Step.of(COURSE.lesson(id)), step)));
         return journal;
     }

@@ -81,7 +81,7 @@ class KilledPromptIT {
             assertThat(left).as("the server").anyMatch(KilledPromptIT::isServer);
             assertThat(left).as("the learner's JVM").anyMatch(process -> !isServer(process));
             before = standing();
-            assertThat(before.step()).isPositive();
+            assertThat(before.position()).isNotEqualTo("0");
 
             workbook.destroyForcibly();
             assertThat(Eventually.holds(PATIENCE, tmux::hasEnded)).isTrue();

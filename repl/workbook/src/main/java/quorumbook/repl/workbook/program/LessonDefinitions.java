@@ -205,7 +205,7 @@ public final class LessonDefinitions {
         }
     }
 
-    /** A programming exercise uses the folder {@code helpers}, because earlier releases stored its whole program in {@code definitions}. */
+    /** A programming exercise uses the folder {@code helpers}. {@link ProgramMigration} would take a file in the other for its program. */
     private Optional<LessonFiles> files(LessonId lesson) {
         return dataFolder.map(
                 folder -> new LessonFiles(folder.resolve(content.asksForProgram(lesson) ? "helpers" : "definitions")));

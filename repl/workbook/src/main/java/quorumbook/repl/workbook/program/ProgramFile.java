@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
@@ -45,9 +46,6 @@ public final class ProgramFile implements EditedFile {
     interface Origin {
         /** The exercise's starter code or, in a project with several stages, the program of the previous stage. */
         String initialText() throws IOException;
-
-        /** The code that an earlier release of Quorumbook has saved for this exercise. */
-        Optional<String> legacyCode() throws IOException;
     }
 
     ProgramFile(LessonFiles files, LessonId lesson, Origin origin) {
@@ -76,23 +74,29 @@ public final class ProgramFile implements EditedFile {
     }
 
     private Saved stored() throws IOException {
-        if (Files.exists(path())) {
-            return Saved.of(SavedText.read(path(), MAX_BYTES));
-        }
-        Optional<String> legacyCode = legacyCode();
-        return Saved.of(legacyCode.isPresent() ? legacyCode.get() : origin.initialText());
+        return Saved.of(Files.exists(path()) ? SavedText.read(path(), MAX_BYTES) : origin.initialText());
     }
 
-    private Optional<String> legacyCode() throws IOException {
-        return Files.exists(initialTextFile()) ? Optional.empty() : origin.legacyCode();
+    /** Whether the file exists, or has existed and was deleted to start again. */
+    boolean wasCreated() {
+        return Files.exists(path()) || Files.exists(initialTextFile());
+    }
+
+    /** Creates the file with that text, unless another workbook has given it one. A text that cannot be written is kept in memory. */
+    synchronized void createWith(String text) throws IOException {
+        Saved initial = Saved.of(origin.initialText());
+        try {
+            save(text, initial.version());
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ProgramFile.class).warn("A program was not stored.", e);
+            keepInMemory(text, initial.text());
+        }
     }
 
     /** Whether the text is still the initial one that Quorumbook wrote. */
     synchronized boolean isUntouched() throws IOException {
         // A shortcut: /submit calls this for every exercise, and building a starter with its task is slow.
-        boolean hasNoTextYet =
-                unwrittenText == null && !Files.exists(path()) && legacyCode().isEmpty();
-        if (hasNoTextYet) {
+        if (unwrittenText == null && !Files.exists(path())) {
             return true;
         }
         boolean isOnDisk = Files.exists(path()) && Files.exists(initialTextFile());

@@ -11,7 +11,6 @@ import quorumbook.lessons.LessonId;
 import quorumbook.repl.attempt.SessionHost;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.file.LessonFiles;
-import quorumbook.repl.input.InputReader;
 
 /** The programs of all programming exercises, each in {@code programs/TRACK/NAME.jsh}. Thread-safe. */
 public final class ProgramStore {
@@ -43,11 +42,9 @@ public final class ProgramStore {
     public synchronized Optional<LearnerProgram> of(LessonId lesson) {
         if (!programs.containsKey(lesson) && content.asksForProgram(lesson)) {
             Starter starter = new Starter(content, lesson, taskExtractors);
-            ProgramOrigin origin = new ProgramOrigin(
-                    starter,
-                    content.stageBefore(lesson).flatMap(this::file),
-                    new LessonFiles(dataFolder.resolve("definitions")),
-                    new InputReader(host.interpreters()::isUnfinished));
+            Optional<ProgramFile> stageBefore = content.stageBefore(lesson).flatMap(this::file);
+            ProgramFile.Origin origin = () ->
+                    starter.withTask(stageBefore.isPresent() ? stageBefore.get().forNextStage() : starter.code());
             ProgramFile file = new ProgramFile(new LessonFiles(dataFolder.resolve("programs")), lesson, origin);
             programs.put(lesson, new LearnerProgram(starter, file, host, loader));
         }

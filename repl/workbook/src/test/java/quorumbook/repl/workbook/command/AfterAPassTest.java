@@ -161,13 +161,12 @@ class AfterAPassTest extends AtThePrompt {
         assertThat(shown.text())
                 .contains(chosen.explanation(), options.get(0).explanation(), "another client sets a new value")
                 .doesNotContain("Question 2", "/timeline");
-        // Released versions resume at the lesson of the last line.
         assertThat(journal().read())
                 .last()
                 .isEqualTo(new Journal.Entry(
                         TODAY,
                         "quiz",
-                        workbook.lesson().id().toString(),
+                        WATCHES.toString(),
                         "%s gap-between-requests %d %s"
                                 .formatted(
                                         WATCHES, options.indexOf(chosen) + 1, chosen.isRight() ? "right" : "wrong")));

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -31,7 +30,6 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.runtime.LearnerArchive;
-import quorumbook.repl.workbook.TaskText;
 
 /** Seeded sequences of valid edits to the right answers. {@code ProgramIT} types invalid ones at the prompt. */
 @Tag("slow")
@@ -70,14 +68,7 @@ class RandomEditsTest {
         LessonFiles files = new LessonFiles(folder);
         String answer = BOOK.answer(exercise).orElseThrow();
         AtomicFiles.write(files.file(exercise), answer);
-        ProgramFile file = new ProgramFile(
-                files,
-                exercise,
-                new ProgramOrigin(
-                        new Starter(BOOK, exercise, TaskText.FOR_STARTERS),
-                        Optional.empty(),
-                        files,
-                        InputReader.WITHOUT_JSHELL));
+        ProgramFile file = new ProgramFile(files, exercise, () -> answer);
         assertThat(ProgramWarnings.of(answer, lab)).isEmpty();
 
         for (int round = 0; round < ROUNDS; round++) {

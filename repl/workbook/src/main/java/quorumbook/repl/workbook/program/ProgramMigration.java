@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.input.InputReader;
@@ -15,27 +16,29 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 
 /**
- * Supplies the initial text of a program's file.
+ * The part of a data folder's migration that concerns programs. Releases up to 1.3.0 stored a program as a list of definitions.
  *
- * @param stageBefore the file of the project's previous stage
- * @param definitions the folder in which releases up to 1.3.0 stored programs; this class only reads it
+ * @param definitions the folder of those lists, which stays unchanged
  */
-public record ProgramOrigin(
-        Starter starter, Optional<ProgramFile> stageBefore, LessonFiles definitions, InputReader reader)
-        implements ProgramFile.Origin {
-    @Override
-    public String initialText() throws IOException {
-        return starter.withTask(stageBefore.isPresent() ? stageBefore.get().forNextStage() : starter.code());
+public record ProgramMigration(ProgramStore programs, LessonFiles definitions, InputReader reader) {
+    /** Writes the exercise's stored definitions as its program, unless it has ever had a program's file. */
+    public void convert(LessonId lesson) throws IOException {
+        Optional<LearnerProgram> program =
+                Files.exists(definitions.file(lesson)) ? programs.of(lesson) : Optional.empty();
+        if (program.isEmpty() || program.get().file().wasCreated()) {
+            return;
+        }
+        Optional<String> stored = definitions.read(lesson).filter(text -> !text.isBlank());
+        if (stored.isPresent()) {
+            program.get()
+                    .file()
+                    .createWith(asProgram(stored.get(), program.get().starter()));
+        }
     }
 
-    @Override
-    public Optional<String> legacyCode() throws IOException {
-        Optional<String> stored = definitions.read(starter.lesson()).filter(text -> !text.isBlank());
-        if (stored.isEmpty()) {
-            return stored;
-        }
-        List<ParsedInput> saved = new ProgramSource(stored.get(), reader).inputs();
-        String opened = openedFiles();
+    private String asProgram(String stored, Starter starter) throws IOException {
+        List<ParsedInput> saved = new ProgramSource(stored, reader).inputs();
+        String opened = openedFiles(starter.lesson());
         StringBuilder code = new StringBuilder();
         for (ParsedInput each : saved) {
             ProgramSource.commentsAbove(each, opened)
@@ -49,12 +52,12 @@ public record ProgramOrigin(
         String missingStarterCode = isComplete
                 ? ""
                 : new ProgramSource(starter.code(), reader).without(isWritten).text();
-        return Optional.of(starter.withTask((code + missingStarterCode).stripTrailing() + "\n"));
+        return starter.withTask((code + missingStarterCode).stripTrailing() + "\n");
     }
 
     /** The text of the stored copies of files opened with {@code /open}. Only these copies have the comments between definitions. */
-    private String openedFiles() throws IOException {
-        Path folder = Path.of(definitions.file(starter.lesson()) + ".opened");
+    private String openedFiles(LessonId lesson) throws IOException {
+        Path folder = Path.of(definitions.file(lesson) + ".opened");
         StringBuilder texts = new StringBuilder();
         if (Files.isDirectory(folder)) {
             try (Stream<Path> copies = Files.list(folder)) {
