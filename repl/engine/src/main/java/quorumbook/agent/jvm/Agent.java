@@ -77,7 +77,7 @@ public final class Agent {
                 // Exit normally, because a halted JVM writes no CDS archive.
                 Runtime.getRuntime().exit(0);
             }
-            // The workbook has exited. Halt, so that the learner's threads and shutdown hooks cannot keep this JVM
+            // No further command can come. Halt, so that the learner's threads and shutdown hooks cannot keep this JVM
             // alive.
             Runtime.getRuntime().halt(0);
         }

@@ -213,7 +213,7 @@ public final class AttemptSession {
         return host.preparation(this).filter(ClusterPreparation::failed).isPresent();
     }
 
-    /** The state of the servers, at most half a second old. */
+    /** The state of the servers at the last poll; see {@link ClusterWatch}. Never blocks. */
     public Optional<Observation> observation() {
         return host.preparation(this).flatMap(any -> host.watch()).map(ClusterWatch::latest);
     }

@@ -208,7 +208,7 @@ public final class CourseContent {
         return syllabus.showsAnswers() ? read(answersFolder(id).resolve(id + "/" + name + ".jsh")) : Optional.empty();
     }
 
-    /** What {@code /edit} shows before the learner has written anything. */
+    /** The code that a new program begins with, below its task. Its comments are in the current language. */
     public Optional<String> starter(LessonId id) {
         String file = id + ".starter.jsh";
         Path folder = customFolder

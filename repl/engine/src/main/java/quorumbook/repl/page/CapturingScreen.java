@@ -5,13 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.stream.Collectors;
 
 /** A screen that records everything as plain text, in order, for graders and tests. Thread-safe. */
 public final class CapturingScreen implements Screen {
     private final StringBuilder text = new StringBuilder();
-    private final StringBuilder out = new StringBuilder();
-    private final StringBuilder err = new StringBuilder();
     private final List<Page> pages = new ArrayList<>();
     private final List<Page> events = new ArrayList<>();
     private final List<String> phases = new ArrayList<>();
@@ -32,7 +29,6 @@ public final class CapturingScreen implements Screen {
 
     @Override
     public synchronized void stream(Stream stream, String chunk) {
-        (stream == Stream.OUT ? out : err).append(chunk);
         text.append(chunk);
     }
 
@@ -70,21 +66,12 @@ public final class CapturingScreen implements Screen {
         return List.copyOf(pages);
     }
 
-    /** The pages as plain text, without what was streamed. */
-    public synchronized String pagesText() {
-        return pages.stream().map(Page::plainText).collect(Collectors.joining("\n"));
-    }
-
     public synchronized List<Page> events() {
         return List.copyOf(events);
     }
 
     public synchronized List<String> phases() {
         return List.copyOf(phases);
-    }
-
-    public synchronized String streamed(Stream stream) {
-        return (stream == Stream.OUT ? out : err).toString();
     }
 
     private void append(Page page) {

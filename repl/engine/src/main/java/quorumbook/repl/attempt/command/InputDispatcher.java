@@ -41,7 +41,7 @@ public final class InputDispatcher implements InputRunner {
     private boolean scriptStartsJobs;
     private volatile Optional<Thread> busyThread = Optional.empty();
 
-    /** Counts interrupts. An input, and each enclosing script, was interrupted if the count has changed since it began. */
+    /** Counts interrupts and declined starts. An input, and each enclosing script, was stopped if the count has changed since it began. */
     private final AtomicInteger interrupts = new AtomicInteger();
 
     public InputDispatcher(CommandSet commands) {
@@ -221,7 +221,7 @@ public final class InputDispatcher implements InputRunner {
         return InputResult.FAILED;
     }
 
-    /** Runs a Kafka tool or Java, and returns when all brokers have received its changes. */
+    /** Runs a Kafka tool or Java, and then gives KRaft brokers a limited time to receive its changes. */
     private static InputResult runClient(AttemptSession session, Callable<Boolean> client) throws Exception {
         int linesBefore = session.typedLines().all().size();
         boolean succeeded = client.call();

@@ -42,8 +42,8 @@ import quorumbook.repl.engine.source.SnippetLine;
 import quorumbook.repl.input.JavaWords;
 
 /**
- * Evaluates the learner's Java in an agent JVM, so that the code cannot crash this JVM. Thread-safe: calls run one at a time, except that
- * {@link #interrupt} never waits.
+ * Evaluates the learner's Java in an agent JVM, so that the code cannot crash this JVM. Thread-safe: calls that use the shell run one at a
+ * time. The others, such as {@link #interrupt()} and {@link #connect}, do not wait for them.
  */
 public final class LearnerJava implements AutoCloseable {
     private static final long COMPLETION_LOCK_WAIT_MILLIS = 400;

@@ -13,8 +13,8 @@ import quorumbook.labs.output.OutputEntry;
 import quorumbook.labs.search.Counterexample;
 
 /**
- * Where in a history a check failed. The details below a verdict and the failure page both select their events through it, so they show
- * the same exception and the same threads.
+ * Where in a history a check failed. The details below a verdict and the failure page both select their events through it, so they agree
+ * on its phase and on the threads that were stuck.
  *
  * @param indices the indices of the trial's events that the verdict refers to; ascending, and not empty
  * @param phaseBegin the start of the phase of the last of those events, or {@link Instant#MIN} if no phase has begun

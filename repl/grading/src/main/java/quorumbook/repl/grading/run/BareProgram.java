@@ -64,8 +64,8 @@ public record BareProgram(CourseContent content, LessonId exercise, String text)
     }
 
     /**
-     * The names that the file uses without declaring them. A name counts only if a compiler error mentions it, because only the compiler
-     * knows the inherited members.
+     * At most {@link #MAX_NAMES_SHOWN} of the names that the file uses without declaring them. A name counts only if a compiler error
+     * mentions it, because only the compiler knows the inherited members.
      */
     private List<String> undeclared(AttemptResult result) {
         Set<String> inErrors = Stream.concat(
