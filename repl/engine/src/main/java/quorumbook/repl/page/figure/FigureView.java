@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import quorumbook.lessons.figure.Figure;
 import quorumbook.lessons.figure.Figure.Frame;
 import quorumbook.repl.i18n.Translator;
-import quorumbook.repl.page.timeline.Markup;
 
 /**
  * The model of the template {@code figure/view.jte}. The enclosing page must include {@code picture.css}, {@code figure.css} and
@@ -97,7 +96,7 @@ public record FigureView(Figure figure, List<String> captionsHtml) {
     }
 
     public static String cssClass(Enum<?> constant) {
-        return "is-" + Markup.cssClass(constant);
+        return "is-" + constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static int widthOnTwoLines(String label) {

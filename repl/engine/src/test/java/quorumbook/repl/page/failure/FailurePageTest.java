@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Test;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
+import quorumbook.labs.history.Sentence;
+import quorumbook.labs.history.Waited;
 import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
+import quorumbook.labs.output.ThreadState;
 
 class FailurePageTest {
     private static List<String> shapes(FailurePage page) {
@@ -160,5 +163,28 @@ class FailurePageTest {
                 .last()
                 .asString()
                 .contains("/price[not recorded, watched", "/gone[does not exist, watched");
+    }
+
+    @Test
+    void aTimeoutMarksOnlyTheThreadsOfItsOwnPhase() {
+        SourceLine earlier = new SourceLine("work", "", 2, "zk.create(path);");
+        SourceLine stuck = new SourceLine("work", "", 3, "zk.exists(before, watcher);");
+        List<Event> events = List.of(
+                new Event.Phase(at(10), "the first phase"),
+                new Event.Phase(at(30), "the second phase"),
+                new Event.Reported(at(40), "copy 1", "started", ""),
+                new Event.Violated(
+                        at(50), Sentence.of("one"), Sentence.of("two"), Optional.of(new Waited(5000, 0, 0, 2))),
+                new Event.ThreadSeen(at(20), "copy 1", new ThreadState("", List.of(earlier))),
+                new Event.ThreadSeen(at(60), "copy 1", new ThreadState("", List.of(stuck))));
+
+        FailurePage page = FailurePage.of(
+                        "zookeeper/lock",
+                        new History(new Given(1, Map.of()), events),
+                        new FailedCheck("It waits.", "one", "two", List.of(3)),
+                        List.of(new SourceFile("", Cases.SOURCE)))
+                .orElseThrow();
+
+        assertThat(page.lines()).containsExactly(stuck);
     }
 }

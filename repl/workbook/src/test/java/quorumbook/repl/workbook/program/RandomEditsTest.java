@@ -30,6 +30,7 @@ import quorumbook.repl.input.ParsedInput;
 import quorumbook.repl.input.ProgramSource;
 import quorumbook.repl.page.CapturingScreen;
 import quorumbook.repl.runtime.LearnerArchive;
+import quorumbook.repl.workbook.TaskText;
 
 /** Seeded sequences of valid edits to the right answers. {@code ProgramIT} types invalid ones at the prompt. */
 @Tag("slow")
@@ -68,7 +69,8 @@ class RandomEditsTest {
         LessonFiles files = new LessonFiles(folder);
         String answer = BOOK.answer(exercise).orElseThrow();
         AtomicFiles.write(files.file(exercise), answer);
-        ProgramFile file = new ProgramFile(files, exercise, () -> answer);
+        Starter starter = new Starter(BOOK, exercise, TaskText.FOR_STARTERS);
+        ProgramFile file = new ProgramFile(files, exercise, () -> starter.withTask(starter.code()));
         assertThat(ProgramWarnings.of(answer, lab)).isEmpty();
 
         for (int round = 0; round < ROUNDS; round++) {
