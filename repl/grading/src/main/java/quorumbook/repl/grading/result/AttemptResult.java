@@ -55,28 +55,6 @@ public record AttemptResult(
         checks = List.copyOf(checks);
     }
 
-    /** A copy that reports an infrastructure failure, so that it cannot pass. */
-    public AttemptResult withInfrastructureFailure(String why) {
-        return new AttemptResult(
-                learner,
-                exercise,
-                title,
-                attempt,
-                seed,
-                submitted,
-                gradedAt,
-                took,
-                engine,
-                Optional.of(why),
-                Blame.INFRASTRUCTURE,
-                limits,
-                declared,
-                checks,
-                output,
-                again,
-                leftOutCode);
-    }
-
     /** Creates a result for work that was not run, with this result's exercise, time and engine. */
     public AttemptResult withoutRun(String learner, String attempt, long seed, String why, Blame blame) {
         return new AttemptResult(
