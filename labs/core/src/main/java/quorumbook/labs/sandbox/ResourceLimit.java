@@ -11,7 +11,7 @@ public enum ResourceLimit {
     OUTPUT("printed more than it may"),
     TIME("ran longer than it may"),
     COMPILATION("took longer or more memory to compile than it may"),
-    /** Counts both the data that the program sends to the exercise's servers and the data that it requests from them. */
+    /** Counts the data that the program sends to the exercise's servers, its connections, and the servers' large responses. */
     TRAFFIC("exchanged more with the servers than it may"),
     FILES("used files, but each JVM in a sandbox has only its own empty /tmp"),
     NETWORK("used the network, but a JVM in a sandbox reaches only the servers of the exercise"),

@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Run;
 
 /**
  * Starts JVMs in sandboxes, where a program cannot read this machine's files, reach a network or exceed its resource limits. The program
- * communicates only through its standard streams.
+ * communicates only through its standard streams and, if it has one, a shared folder.
  */
 public interface SandboxProvider {
     /** Explains in a sentence or two why sandboxes cannot run on this machine, and what to do about it. Empty if they can run. */
@@ -28,8 +28,9 @@ public interface SandboxProvider {
     int javaRelease(Run run);
 
     /**
-     * Starts a JVM and returns at once. If the start fails, the returned JVM ends, with the reason on its standard error. The JVM exits
-     * when this process exits for any reason.
+     * Starts a JVM, and does not wait for it to run. The first call may block while it pulls an image or copies the JDK. A failed start
+     * either throws, or gives a JVM that ends with the reason on its standard error. When this process exits for any reason, the JVM's
+     * standard input closes.
      */
     SandboxedJvm open(SandboxSpec spec, Run run) throws IOException;
 

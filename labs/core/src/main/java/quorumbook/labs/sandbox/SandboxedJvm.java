@@ -22,7 +22,7 @@ public interface SandboxedJvm {
     /** Kills the JVM, and returns without waiting for it to exit. */
     void kill();
 
-    /** Pauses the JVM, and returns when it is paused or has exited. */
+    /** Pauses the JVM, and returns when it is paused or has exited. Does nothing if the JVM's container has not started yet. */
     void pause() throws IOException, InterruptedException;
 
     void resume() throws IOException, InterruptedException;

@@ -69,7 +69,7 @@ public final class TunnelListener {
             servers.put(address, server);
             Daemons.start("quorumbook-tunnel-accept", () -> accept(server, address));
         } catch (IOException e) {
-            // The learner's code has bound that address itself, so its clients reach its own socket.
+            // For example, the learner's code has bound that address itself, so its clients reach its own socket.
             return;
         }
     }
@@ -80,7 +80,8 @@ public final class TunnelListener {
                 connect(server.accept(), address);
             }
         } catch (IOException e) {
-            // The address is no longer wanted, so its socket was closed.
+            // Usually the address is no longer wanted, so its socket was closed. Any other failure, such as a lack of
+            // file descriptors, also ends the accepting at this address.
             return;
         }
     }

@@ -58,7 +58,7 @@ public final class TunnelStream {
         Daemons.start("quorumbook-tunnel-to-socket", () -> copyToSocket(connectedSocket, to));
     }
 
-    /** Handles a packet from the peer. Never blocks. */
+    /** Handles a packet from the peer. Never waits for the socket, but may block while it resets a peer that exceeds the window. */
     public void receive(TunnelPacket packet) throws IOException {
         switch (packet.kind()) {
             case DATA -> onData(packet.content());

@@ -72,7 +72,7 @@ public final class Sandbox {
         }
     }
 
-    /** Records the kernel's resource limits that the evaluated code reached. Its exception or exit is the only evidence of them. */
+    /** Records the kernel's and the JVM's limits that the evaluated code reached. Its exception or exit is the only evidence of them. */
     public void noteReachedLimits(Evaluation evaluation) {
         for (Result result : evaluation.results()) {
             if (result instanceof Result.Thrown thrown) {

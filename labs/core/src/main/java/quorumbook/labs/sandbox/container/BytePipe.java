@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 
 /**
- * A thread-safe pipe of bytes with a bounded buffer. The JDK's {@code PipedInputStream} is not suitable, because it treats the exit of the
- * last writing thread as the end of the data.
+ * A thread-safe pipe of bytes with a bounded buffer. The JDK's {@code PipedInputStream} is not suitable, because a read fails once the
+ * last writing thread has exited.
  */
 final class BytePipe {
     private static final int CAPACITY = 1 << 16;

@@ -27,7 +27,8 @@ import quorumbook.labs.sandbox.SandboxedJvm;
 
 /**
  * A JVM in its own container, which is created and removed in the background. The streams are attached before the container starts. So when
- * this process exits for any reason, the JVM's standard input closes, and the JVM exits too.
+ * this process exits for any reason, the JVM's standard input closes, on which the agent exits. A JVM that is paused, or whose untrusted
+ * code prevents that exit, stays until Ryuk or the next start of Quorumbook removes its container.
  */
 final class ContainerJvm implements SandboxedJvm {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerJvm.class);

@@ -134,7 +134,7 @@ record ContainerSharedFolder(Engine engine, String id, String folder) implements
                 }
             });
         } catch (NotFoundException e) {
-            // The untrusted program has deleted the folder.
+            // The untrusted program has deleted the folder, or somebody has removed the holder container.
             return Map.of();
         } catch (DockerException e) {
             throw new ClusterException("Nobody can read what a stranger's program has written: " + e.getMessage(), e);

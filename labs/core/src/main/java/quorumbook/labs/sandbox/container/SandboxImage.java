@@ -19,7 +19,7 @@ import quorumbook.labs.cluster.container.Labels;
 import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
- * The container settings of a sandbox. The kernel enforces every restriction, not Java.
+ * The container settings of a sandbox. The kernel enforces the restrictions, except the JVM's own limits on its heap and direct buffers.
  *
  * @param jarsVolume the name of the volume that holds the class path and its native libraries
  */

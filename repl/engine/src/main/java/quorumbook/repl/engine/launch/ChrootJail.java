@@ -17,8 +17,8 @@ import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.sandbox.SandboxSpec;
 
 /**
- * A folder that untrusted JVMs see as their root, and the user id under which they run. They can write only its {@code /tmp} and its shared
- * folder. Only {@code jail.py} reads those, because a symbolic link there could lead this JVM to any file.
+ * A folder that untrusted JVMs see as their root, and the user id under which they run. They can write only its {@code /tmp}, its shared
+ * folder and that folder's parent. Only {@code jail.py} reads those, because a symbolic link there could lead this JVM to any file.
  *
  * @param sharedFolder a path inside the jail, or an empty string
  */

@@ -85,7 +85,7 @@ public final class SandboxLauncher extends JvmLauncher implements AutoCloseable 
         return provider.open(sandbox, run);
     }
 
-    /** Mounts one shared folder at the given path in every sandbox that is started later. */
+    /** Gives every sandbox that is started later one shared folder at the given path. Removes the previous shared folder. */
     public Shelf share(Path folder) {
         close();
         Shelf shared = provider.createSharedFolder(folder, run);

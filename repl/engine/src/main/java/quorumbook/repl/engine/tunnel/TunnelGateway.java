@@ -110,7 +110,7 @@ public final class TunnelGateway {
             ResponseMeter meter = new ResponseMeter(socket.getInputStream(), throttle::onResponse, largeResponses);
             tunnel.begin(socket, meter, throttle);
         } else {
-            // A broker handles one request at a time, so it needs no throttle.
+            // A broker handles one request of a connection at a time, so it needs no throttle.
             tunnel.begin(
                     socket,
                     new ResponseMeter(socket.getInputStream(), () -> {}, largeResponses),

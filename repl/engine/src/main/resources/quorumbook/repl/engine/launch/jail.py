@@ -111,7 +111,7 @@ def system_call_filter() -> seccomp.SyscallFilter:
 
 
 def read(folder: str) -> None:
-    """Prints the name and content of each small file below the jail's folder, in hexadecimal."""
+    """Prints the name and content of the small files among the first MAX_SHARED_FILES below the folder, in hexadecimal."""
     os.chroot(".")  # so that no symbolic link leads out of the jail
     walk = itertools.islice(os.walk(folder, followlinks=True), MAX_SHARED_FILES)
     for path in itertools.islice((os.path.join(parent, name) for parent, _, names in walk for name in names), MAX_SHARED_FILES):
