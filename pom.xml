@@ -72,6 +72,8 @@
         <commons-cli.version>1.5.0</commons-cli.version>
         <!-- What submissions that are zips are read with; Testcontainers brings the same. -->
         <commons-compress.version>1.28.0</commons-compress.version>
+        <!-- Computes hashes; commons-compress brings the same. -->
+        <commons-codec.version>1.19.0</commons-codec.version>
         <!-- Rosters, and gradebooks for course sites and spreadsheets. -->
         <fastcsv.version>4.4.0</fastcsv.version>
         <fastexcel.version>0.20.2</fastexcel.version>
@@ -230,6 +232,11 @@
                 <groupId>com.h2database</groupId>
                 <artifactId>h2</artifactId>
                 <version>${h2.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>commons-codec</groupId>
+                <artifactId>commons-codec</artifactId>
+                <version>${commons-codec.version}</version>
             </dependency>
             <dependency>
                 <groupId>commons-cli</groupId>

@@ -3,17 +3,16 @@ package quorumbook.labs.cluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.text.Texts;
 
 /**
@@ -52,7 +51,7 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
 
     /** Returns this sum with one more file. The stream is read to its end. */
     public DataSum plus(String path, InputStream content) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         long length = new DigestInputStream(content, digest).transferTo(OutputStream.nullOutputStream());
         SortedMap<String, String> more = new TreeMap<>(digests);
         more.put(path, HexFormat.of().formatHex(digest.digest()));
@@ -90,17 +89,9 @@ public record DataSum(SortedMap<String, String> digests, long bytes) {
     /** For example, {@code 5 files of 1290 bytes (sha-256 0d3fa1c2…)}. */
     @Override
     public String toString() {
-        MessageDigest all = sha256();
-        digests.forEach((path, digest) -> all.update((path + "\n" + digest + "\n").getBytes(StandardCharsets.UTF_8)));
-        String shown = HexFormat.of().formatHex(all.digest()).substring(0, SHOWN_HEX_DIGITS);
+        StringBuilder all = new StringBuilder();
+        digests.forEach((path, digest) -> all.append(path + "\n" + digest + "\n"));
+        String shown = DigestUtils.sha256Hex(all.toString()).substring(0, SHOWN_HEX_DIGITS);
         return Texts.of("{0} files of {1} bytes (sha-256 {2}…)", digests.size(), bytes, shown);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,8 +1,10 @@
 package quorumbook.labs.text;
 
+import com.google.common.collect.MapMaker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Texts {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
-    private static final WeakIdentityMap<String, Source> SOURCES = new WeakIdentityMap<>();
+    /** Guava compares weak keys by identity. */
+    private static final Map<String, Source> SOURCES = new MapMaker().weakKeys().makeMap();
 
     private Texts() {}
 
@@ -84,7 +87,7 @@ public final class Texts {
     }
 
     public static Optional<Source> sourceOf(String text) {
-        return SOURCES.get(text);
+        return Optional.ofNullable(SOURCES.get(text));
     }
 
     /** Whether this object is a string literal of some class. The JVM interns literals, but not strings that were read or computed. */

@@ -1,14 +1,10 @@
 package quorumbook.labs.cluster.container;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,8 +17,9 @@ final class DockerContext {
         Path folder = variable(environment, "DOCKER_CONFIG").map(Path::of).orElse(userHome.resolve(".docker"));
         return variable(environment, "DOCKER_CONTEXT")
                 .or(() -> read(folder.resolve("config.json"), "/currentContext"))
-                .map(name ->
-                        folder.resolve("contexts/meta").resolve(sha256(name)).resolve("meta.json"))
+                .map(name -> folder.resolve("contexts/meta")
+                        .resolve(DigestUtils.sha256Hex(name))
+                        .resolve("meta.json"))
                 .flatMap(meta -> read(meta, "/Endpoints/docker/Host"));
     }
 
@@ -38,14 +35,6 @@ final class DockerContext {
             return JsonMapper.shared().readTree(file).at(pointer).stringValueOpt();
         } catch (JacksonException e) {
             return Optional.empty();
-        }
-    }
-
-    private static String sha256(String name) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

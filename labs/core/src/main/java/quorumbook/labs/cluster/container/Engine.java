@@ -10,10 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
@@ -30,7 +28,7 @@ public final class Engine {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final EngineAddress address;
-    private final ExecutorService calls = Executors.newCachedThreadPool(daemonThreadFactory("docker-call"));
+    private final ExecutorService calls = Executors.newCachedThreadPool(DaemonThreads.factory("docker-call"));
     private volatile Optional<DockerClient> client = Optional.empty();
 
     private Engine(EngineAddress address) {
@@ -155,10 +153,5 @@ public final class Engine {
             root = root.getCause();
         }
         return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
-    }
-
-    static ThreadFactory daemonThreadFactory(String name) {
-        AtomicInteger number = new AtomicInteger();
-        return work -> DaemonThreads.unstarted(name + "-" + number.incrementAndGet(), work);
     }
 }

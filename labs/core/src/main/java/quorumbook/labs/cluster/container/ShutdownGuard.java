@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import quorumbook.labs.await.Cause;
 import quorumbook.labs.await.Patient;
 import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.io.DaemonThreads;
 
 /**
  * Protects Docker operations that would leak a network or a container if they were aborted. Such operations ignore interrupts, the JVM's
@@ -50,7 +51,7 @@ final class ShutdownGuard {
     /** Runs the work even during shutdown. If the caller is interrupted, it still waits, and its interrupt flag stays set. */
     static <T> T runUninterruptibly(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
-        Engine.daemonThreadFactory("containers-undisturbed").newThread(task).start();
+        DaemonThreads.start("containers-undisturbed", task);
         try {
             return Patient.get(task);
         } catch (ExecutionException e) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import quorumbook.labs.io.DaemonThreads;
 
 /** A faulty network in front of a registry. It serves one request for each connection. */
 final class RegistryProxy implements AutoCloseable {
@@ -36,7 +37,7 @@ final class RegistryProxy implements AutoCloseable {
     }
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-    private final ExecutorService threads = Executors.newCachedThreadPool(Engine.daemonThreadFactory("registry-proxy"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("registry-proxy"));
     private final int registryPort;
     private volatile Fault fault = Fault.NONE;
 
