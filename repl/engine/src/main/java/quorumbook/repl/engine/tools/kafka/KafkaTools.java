@@ -141,11 +141,6 @@ public final class KafkaTools implements AutoCloseable {
         brokers = bootstrapServers;
     }
 
-    /** Starts the tools' JVM so that the first tool need not wait for it. */
-    public void warmUp() {
-        readyJvm();
-    }
-
     /** The names of the tools, sorted. */
     public List<String> names() {
         return KafkaTool.names();
