@@ -61,10 +61,6 @@ public final class Clusters implements AutoCloseable {
         }
     }
 
-    public Backend backend() {
-        return backend;
-    }
-
     /**
      * Begins an attempt on the current cluster if it has the right spec and can be verified as clean, and otherwise on a new cluster.
      *
@@ -84,7 +80,7 @@ public final class Clusters implements AutoCloseable {
             progress.phase("cleaning the cluster");
             ResetResult result = Reset.clean(lastAttempt.get().bench());
             if (result instanceof ResetResult.Clean) {
-                progress.phase("preparing the exercise");
+                progress.phase("preparing the cluster");
                 Attempt before = lastAttempt.get();
                 lastAttempt = Optional.empty();
                 return rememberAsLast(Attempt.begin(lab, before, seed));
@@ -110,7 +106,7 @@ public final class Clusters implements AutoCloseable {
             replaceCluster(spec, progress);
         }
         ZooKeeperPreload.awaitFor(spec, progress);
-        progress.phase("preparing the exercise");
+        progress.phase("preparing the cluster");
         Attempt attempt =
                 rememberAsLast(Attempt.begin(lab, current.orElseThrow().cluster(), seed));
         Reset.warmUp(attempt.bench());

@@ -28,9 +28,11 @@ import quorumbook.labs.catalogue.Catalogue;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
+import quorumbook.labs.cluster.Ensemble;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.cluster.Progress;
 import quorumbook.labs.cluster.RuntimeChoice;
+import quorumbook.repl.course.PracticeCluster;
 import quorumbook.repl.file.Places;
 
 /** A second cluster for a learner whose servers are spoilt: it is there when it is needed, and never stays behind. */
@@ -73,6 +75,17 @@ class SpareClusterIT {
         assertThat(clusters.hasSpare()).isFalse();
         // Nobody waits for the end of the old one, and yet it ends.
         assertThat(Eventually.holds(PATIENCE, () -> clusterFolders() == 1)).isTrue();
+    }
+
+    @Test
+    void thePhasesOfAPlaygroundNameNoExercise() throws Exception {
+        Lab playground = new PracticeCluster(PracticeCluster.PLAYGROUND, Ensemble.standalone());
+        List<String> phases = new CopyOnWriteArrayList<>();
+
+        clusters.begin(playground, 0, phases::add);
+        clusters.begin(playground, 0, phases::add);
+
+        assertThat(phases).contains("cleaning the cluster").noneMatch(phase -> phase.contains("exercise"));
     }
 
     @Test
@@ -219,7 +232,7 @@ class SpareClusterIT {
     /** Frozen behind our back, a server seems to run: only who asks it finds out. */
     private Optional<Cluster> takeFrozenAfter(Duration standing) throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-        try (SpareCluster spare = new SpareCluster(clusters.backend(), app.run(), now::get)) {
+        try (SpareCluster spare = new SpareCluster(app.chosenRuntime().backend(), app.run(), now::get)) {
             spare.startIfAbsent(lab.cluster(), cluster -> {});
             assertThat(Eventually.holds(PATIENCE, spare::isReady)).isTrue();
             String pid = Long.toString(servers().get(0).pid());
