@@ -25,6 +25,10 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.quorumbook</groupId>
             <artifactId>quorumbook-engine</artifactId>
             <type>test-jar</type>

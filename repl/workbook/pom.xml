@@ -16,6 +16,10 @@
             <groupId>org.quorumbook</groupId>
             <artifactId>quorumbook-engine</artifactId>
         </dependency>
+        <dependency>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+        </dependency>
         <!-- ES modules, which /web serves from these jars. -->
         <dependency>
             <groupId>org.mvnpm.at.codemirror</groupId>

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import quorumbook.labs.Lab;
 import quorumbook.labs.catalogue.Catalogue;
-import quorumbook.repl.file.Sha256;
 
 /**
  * A trial that has become too lenient still passes its model answer and its recordings. Only its wrong answers show that, and the gate has
@@ -55,6 +55,6 @@ class ChangedTrialsTest {
                         .replaceAll("\\s", ""));
             }
         }
-        return Sha256.of(code.toString());
+        return DigestUtils.sha256Hex(code.toString());
     }
 }

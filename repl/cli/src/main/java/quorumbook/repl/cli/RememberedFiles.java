@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.imports.RelativePaths;
 import quorumbook.repl.grading.store.Store;
@@ -65,7 +65,7 @@ final class RememberedFiles {
 
     private static Optional<String> sha256(Path file) {
         try {
-            return Optional.of(Sha256.of(StoredFile.bytes(file)));
+            return Optional.of(DigestUtils.sha256Hex(StoredFile.bytes(file)));
         } catch (IOException unreadable) {
             // The reader of that kind of file says what is wrong with it.
             return Optional.empty();

@@ -10,13 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
@@ -63,7 +63,7 @@ class ReplayCliTest extends Listening {
                 "A tree of znodes",
                 attempt,
                 7,
-                Sha256.of(TEXT),
+                DigestUtils.sha256Hex(TEXT),
                 Instant.parse("2026-11-22T12:00:00Z"),
                 Duration.ofSeconds(1),
                 new Engine(release, "3.9.5", "4.3.1", "3.9.2", "processes", "none", "17"),

@@ -22,9 +22,9 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.Lab;
 import quorumbook.labs.cluster.Folders;
-import quorumbook.repl.file.Sha256;
 
 /** Compiles a course's Java, or takes the classes from the cache, and creates its exercises. */
 final class CourseCompiler {
@@ -36,8 +36,8 @@ final class CourseCompiler {
         if (sources.isEmpty()) {
             return List.of();
         }
-        Path classes = cache.resolve(
-                Sha256.of(digest + " " + kitVersion() + " " + Runtime.version().feature()));
+        Path classes = cache.resolve(DigestUtils.sha256Hex(
+                digest + " " + kitVersion() + " " + Runtime.version().feature()));
         if (!Files.isDirectory(classes)) {
             Files.createDirectories(cache);
             Path draft = Files.createTempDirectory(cache, "compiling-");

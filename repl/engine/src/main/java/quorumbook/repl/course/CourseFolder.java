@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.Lab;
 import quorumbook.labs.machine.Platform;
 import quorumbook.lessons.LessonException;
@@ -20,7 +21,6 @@ import quorumbook.lessons.Syllabus;
 import quorumbook.lessons.text.DecodedText;
 import quorumbook.lessons.text.LimitedInput;
 import quorumbook.lessons.text.NotTextException;
-import quorumbook.repl.file.Sha256;
 
 /**
  * A course that has been compiled and validated. Its code runs in this process, with the user's rights.
@@ -52,7 +52,7 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
                     syllabus,
                     sources,
                     CourseCompiler.labs(sources, sourcesDigest, cache),
-                    Sha256.of(sourcesDigest + digest(root, List.of(root.resolve(Syllabus.FILE)))));
+                    DigestUtils.sha256Hex(sourcesDigest + digest(root, List.of(root.resolve(Syllabus.FILE)))));
             CourseLint.check(course, builtIn);
             return course;
         } catch (LessonException e) {
@@ -110,9 +110,9 @@ public record CourseFolder(Path root, Syllabus syllabus, List<Path> sources, Lis
         for (Path file : files) {
             all.append(root.relativize(file).toString().replace('\\', '/'))
                     .append('\0')
-                    .append(Sha256.of(new String(bytes(file), UTF_8).replace("\r\n", "\n")));
+                    .append(DigestUtils.sha256Hex(new String(bytes(file), UTF_8).replace("\r\n", "\n")));
         }
-        return Sha256.of(all.toString());
+        return DigestUtils.sha256Hex(all.toString());
     }
 
     private static byte[] bytes(Path file) throws IOException {

@@ -1,5 +1,7 @@
 package quorumbook.repl.file;
 
+import org.apache.commons.codec.digest.DigestUtils;
+
 /**
  * Converts any text to a safe name for one file or folder. The name is ASCII, since a JVM in a container without a locale supports no other
  * file names. It is never hidden and never a path, and two different texts never get the same name.
@@ -17,6 +19,6 @@ public final class FileName {
         // A text that already ends like a hash gets a hash too. Otherwise a learner could choose a text that is another
         // learner's file name.
         boolean isSafe = name.equals(text) && !name.matches(".*-[0-9a-f]{10}");
-        return isSafe ? name : name + "-" + Sha256.of(text).substring(0, HASH_DIGITS);
+        return isSafe ? name : name + "-" + DigestUtils.sha256Hex(text).substring(0, HASH_DIGITS);
     }
 }

@@ -1,6 +1,6 @@
 package quorumbook.repl.input;
 
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** A checksum in the last line of a generated starter file. A grader uses it to detect that the learner has not changed the code. */
 public final class StarterMark {
@@ -28,7 +28,7 @@ public final class StarterMark {
             code.append(outline.charAt(at) == ' ' && !hasTextBlock ? ' ' : source.charAt(at));
         }
         String withoutImports = code.toString().replaceAll("(?m)^import [\\w .*]++;", "");
-        return Sha256.of((withoutImports + SolutionFiles.commands(source)).replaceAll("\\s", ""))
+        return DigestUtils.sha256Hex((withoutImports + SolutionFiles.commands(source)).replaceAll("\\s", ""))
                 .substring(0, 12);
     }
 }

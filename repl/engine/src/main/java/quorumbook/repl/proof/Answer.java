@@ -3,10 +3,10 @@ package quorumbook.repl.proof;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.Check;
 import quorumbook.labs.Lab;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.input.Comments;
 
 /**
@@ -47,12 +47,12 @@ public record Answer(
 
     /** A hash of the seed and the whole text. */
     String digest() {
-        return Sha256.of(portableText);
+        return DigestUtils.sha256Hex(portableText);
     }
 
     /** A hash that ignores ordinary comments. It still changes if a comment moves lines, because a history contains line numbers. */
     String codeDigest() {
-        return Sha256.of(Comments.removeFrom(portableText, DIRECTIVE.asPredicate()));
+        return DigestUtils.sha256Hex(Comments.removeFrom(portableText, DIRECTIVE.asPredicate()));
     }
 
     public LessonId exercise() {

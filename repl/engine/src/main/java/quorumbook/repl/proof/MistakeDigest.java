@@ -2,9 +2,9 @@ package quorumbook.repl.proof;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
-import quorumbook.repl.file.Sha256;
 
 /**
  * A short hash of a {@link Fingerprint}, which identifies a mistake by its failed checks. Any installation can compute the hash. An
@@ -36,6 +36,6 @@ public final class MistakeDigest {
         fingerprint
                 .failed()
                 .forEach(each -> text.append(String.join("\n", each.check(), each.expected(), each.actual(), "")));
-        return Sha256.of(text.toString()).substring(0, HEX_DIGITS);
+        return DigestUtils.sha256Hex(text.toString()).substring(0, HEX_DIGITS);
     }
 }

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.classroom.protocol.Json;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.intake.Arrival;
 
 /** The arrival times of all versions of one workbook's submissions, by the teacher's clock, oldest first. */
@@ -35,12 +35,12 @@ record ArrivalLog(List<Received> versions) {
     }
 
     ArrivalLog with(String exercise, byte[] submission, Instant time, Optional<FirstSent> firstSent) {
-        return with(new Received(exercise, Sha256.of(submission), Optional.of(time), firstSent));
+        return with(new Received(exercise, DigestUtils.sha256Hex(submission), Optional.of(time), firstSent));
     }
 
     /** Returns a log that also lists this stored file, without a time, if it is not listed yet. */
     ArrivalLog withFileIfMissing(String exercise, byte[] stored) {
-        String sha256 = Sha256.of(stored);
+        String sha256 = DigestUtils.sha256Hex(stored);
         return versions.stream().anyMatch(each -> each.exercise.equals(exercise) && each.sha256.equals(sha256))
                 ? this
                 : with(new Received(exercise, sha256, Optional.empty(), Optional.empty()));

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.classroom.protocol.Json;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.intake.Arrival;
 import quorumbook.repl.grading.intake.Intake;
@@ -158,7 +158,8 @@ public final class ClassRecords {
                 if (name.endsWith(".jsh") && !name.startsWith(".")) {
                     byte[] file = StoredFile.bytes(folder.resolve(track).resolve(name));
                     files.put(
-                            new StoredVersion(track + "/" + name.substring(0, name.indexOf('.')), Sha256.of(file)),
+                            new StoredVersion(
+                                    track + "/" + name.substring(0, name.indexOf('.')), DigestUtils.sha256Hex(file)),
                             file);
                 }
             }

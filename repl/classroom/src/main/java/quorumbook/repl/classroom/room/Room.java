@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.text.Texts;
 import quorumbook.repl.classroom.protocol.DueDate;
 import quorumbook.repl.classroom.protocol.Feedback;
@@ -30,7 +31,6 @@ import quorumbook.repl.classroom.protocol.ProgressUpdate;
 import quorumbook.repl.classroom.protocol.RefusedException;
 import quorumbook.repl.classroom.protocol.SafeText;
 import quorumbook.repl.classroom.protocol.Welcome;
-import quorumbook.repl.file.Sha256;
 
 /** The learners of a class. When a method returns, its change is on the disk, except for the time of last contact. Thread-safe. */
 public final class Room {
@@ -187,7 +187,7 @@ public final class Room {
         if (!request.token().matches("[A-Za-z0-9_-]{22,64}")) {
             throw new RefusedException(RefusedException.INVALID, "The token of this request is not valid.");
         }
-        String tokenHash = Sha256.of(request.token());
+        String tokenHash = DigestUtils.sha256Hex(request.token());
         Member existingMember = byTokenHash.get(tokenHash);
         if (existingMember != null) {
             requireNotRemoved(existingMember);
@@ -244,7 +244,7 @@ public final class Room {
 
     /** Returns the learner with that token, who counts as connected from now on. */
     public Member authenticate(String token) {
-        Member member = byTokenHash.get(Sha256.of(token));
+        Member member = byTokenHash.get(DigestUtils.sha256Hex(token));
         if (member == null) {
             throw new RefusedException(RefusedException.UNAUTHORIZED, "The class does not know this workbook.");
         }

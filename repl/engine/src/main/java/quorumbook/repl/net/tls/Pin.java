@@ -2,7 +2,7 @@ package quorumbook.repl.net.tls;
 
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The first bytes of a certificate's SHA-256 hash. A shortened hash is safe, because an attacker must find a second certificate with this
@@ -20,7 +20,7 @@ public record Pin(String hex) {
     }
 
     static Pin of(Certificate certificate, int bytes) throws CertificateEncodingException {
-        return new Pin(Sha256.of(certificate.getEncoded()).substring(0, 2 * bytes));
+        return new Pin(DigestUtils.sha256Hex(certificate.getEncoded()).substring(0, 2 * bytes));
     }
 
     boolean matches(Certificate certificate) throws CertificateEncodingException {

@@ -3,8 +3,8 @@ package quorumbook.repl.grading.batch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 
 /**
  * The differences between the points of unchanged work in this run and in the last run.
@@ -39,7 +39,7 @@ public record PointChanges(List<String> differences, List<String> losses, List<S
     }
 
     String version() {
-        return Sha256.of(losses.toString());
+        return DigestUtils.sha256Hex(losses.toString());
     }
 
     PointChanges withLossesAccepted() {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * An unknown fact that could change points.
@@ -104,7 +104,8 @@ public record Question(String group, String id, String key, String text, List<Ch
         }
 
         public Question text(String text) {
-            return new Question(group, id, Sha256.of(topic + basis), text, List.copyOf(choices), placeholder);
+            return new Question(
+                    group, id, DigestUtils.sha256Hex(topic + basis), text, List.copyOf(choices), placeholder);
         }
     }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.facts.Question;
 import quorumbook.repl.grading.facts.Questions;
@@ -112,7 +112,7 @@ public final class SiteGrades {
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElse("");
-        return Sha256.of(id).substring(0, 16);
+        return DigestUtils.sha256Hex(id).substring(0, 16);
     }
 
     public synchronized void save(Store store) throws IOException {

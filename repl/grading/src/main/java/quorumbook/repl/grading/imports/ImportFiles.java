@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.roster.Roster;
 import quorumbook.repl.grading.store.Store;
@@ -41,7 +41,7 @@ final class ImportFiles {
     /** Adds the uploads and their texts, and returns the SHA-256 that names their files. */
     String add(List<Submitted> all, Map<String, String> texts) throws IOException {
         byte[] json = JsonMapper.shared().writeValueAsBytes(new Content(all));
-        String contentHash = Sha256.of(json);
+        String contentHash = DigestUtils.sha256Hex(json);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> each : new TreeMap<>(texts).entrySet()) {
@@ -57,7 +57,7 @@ final class ImportFiles {
 
     Import.WorksheetFile addWorksheet(Path file) throws IOException {
         byte[] bytes = StoredFile.bytes(file);
-        String contentHash = Sha256.of(bytes);
+        String contentHash = DigestUtils.sha256Hex(bytes);
         unsaved.put(contentHash + ".csv", bytes);
         worksheets.put(contentHash, Roster.read(file));
         return new Import.WorksheetFile(
@@ -85,7 +85,7 @@ final class ImportFiles {
     private byte[] verified(Import source, String contentHash, String extension) {
         try {
             byte[] bytes = StoredFile.bytes(path(contentHash + extension));
-            if (Sha256.of(bytes).equals(contentHash)) {
+            if (DigestUtils.sha256Hex(bytes).equals(contentHash)) {
                 return bytes;
             }
         } catch (IOException e) {
@@ -114,7 +114,7 @@ final class ImportFiles {
                 String text = entry == null
                         ? ""
                         : new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
-                if (!Sha256.of(text).equals(sha256)) {
+                if (!DigestUtils.sha256Hex(text).equals(sha256)) {
                     throw damaged(source, source.content() + ".zip");
                 }
                 texts.put(sha256, text);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
-import quorumbook.repl.file.Sha256;
 
 /**
  * Gives distinct keys to learners with the same name. A key identifies a learner in the results. When a grading run sees two such learners,
@@ -104,8 +104,8 @@ record LearnerKeyDisambiguator(Predicate<String> wasGradedEarlier) {
         List<Intake> distinct = new ArrayList<>();
         intakesWithClass.forEach((path, intake) -> {
             String key = intake.learner();
-            String withHash =
-                    key + "~" + Sha256.of(String.valueOf(path.getFileName())).substring(0, 4);
+            String withHash = key + "~"
+                    + DigestUtils.sha256Hex(String.valueOf(path.getFileName())).substring(0, 4);
             if (countsByKey.getOrDefault(Names.folded(key), 1L) > 1) {
                 String why = "since another submission is called " + key + " too";
                 distinct.add(renamed(unusedKey(withHash, taken), intake, path, why));

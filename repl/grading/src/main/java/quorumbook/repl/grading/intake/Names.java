@@ -5,7 +5,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Sanitises names that a learner has chosen, for use as keys and in messages. */
 final class Names {
@@ -35,7 +35,7 @@ final class Names {
             key = "learner";
         }
         if (bytes(key) > MAX_KEY_BYTES) {
-            String hash = Sha256.of(name).substring(0, 8);
+            String hash = DigestUtils.sha256Hex(name).substring(0, 8);
             key = cut(key, MAX_KEY_BYTES - hash.length() - 1).replaceAll("[.-]+$", "") + "-" + hash;
         }
         return WINDOWS_DEVICE.matcher(key).matches() ? "_" + key : key;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
-import quorumbook.repl.file.Sha256;
 
 /** Finds the learners in the paths that {@code grade} was given, and reads each learner's submission. */
 final class SubmissionFinder {
@@ -353,7 +353,7 @@ final class SubmissionFinder {
         try {
             return group.resolve(name.replaceAll("[/\\\\]", "_"));
         } catch (InvalidPathException e) {
-            return group.resolve(Sha256.of(name));
+            return group.resolve(DigestUtils.sha256Hex(name));
         }
     }
 

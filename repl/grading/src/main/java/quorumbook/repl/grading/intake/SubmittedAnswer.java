@@ -1,7 +1,7 @@
 package quorumbook.repl.grading.intake;
 
 import java.util.Map;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The content of one learner's submission for one exercise: a text, or the reason why there is none. */
 public sealed interface SubmittedAnswer {
@@ -16,7 +16,7 @@ public sealed interface SubmittedAnswer {
      */
     record Text(String text, String sha256, Map<String, Text> rivals) implements SubmittedAnswer {
         public static Text of(String text) {
-            return new Text(text, Sha256.of(text), Map.of());
+            return new Text(text, DigestUtils.sha256Hex(text), Map.of());
         }
 
         @Override

@@ -1,11 +1,11 @@
 package quorumbook.repl.grading.queue;
 
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.cluster.config.Versions;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.course.CourseContent;
 import quorumbook.repl.course.CourseFolder;
-import quorumbook.repl.file.Sha256;
 
 /**
  * The version that a queue worker and a coordinator must share to reach the same verdicts. Both parts are valid in a topic's name.
@@ -29,7 +29,7 @@ public record GraderVersion(String program, String course) {
         }
         return new GraderVersion(
                 program.replaceAll("[^A-Za-z0-9.-]", ""),
-                Sha256.of(course.toString()).substring(0, DIGEST_LENGTH));
+                DigestUtils.sha256Hex(course.toString()).substring(0, DIGEST_LENGTH));
     }
 
     /** Why a worker with this version refuses the jobs of a run with the given version; empty if the worker accepts them. */

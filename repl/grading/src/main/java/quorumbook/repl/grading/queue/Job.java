@@ -2,9 +2,9 @@ package quorumbook.repl.grading.queue;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.run.GradingTask;
 
 /**
@@ -18,7 +18,7 @@ public record Job(
         String id, String learner, String exercise, String text, long seed, Duration limit, boolean extended) {
     public static Job of(GradingTask task, Duration limit, GraderVersion version) {
         String exercise = task.exercise().toString();
-        String id = Sha256.of(String.join(
+        String id = DigestUtils.sha256Hex(String.join(
                 "\n",
                 task.learner(),
                 exercise,

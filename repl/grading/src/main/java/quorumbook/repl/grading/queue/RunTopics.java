@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.kafka.common.TopicPartition;
-import quorumbook.repl.file.Sha256;
 
 /**
  * The jobs topic and the results topic of one run of {@code grade --queue}. The topic names contain all that a worker needs to choose a
@@ -26,7 +26,7 @@ public record RunTopics(GraderVersion version, String folder, long started) {
 
     /** The value of {@link #folder} for an output folder on that machine. */
     public static String folderId(String host, Path out) throws IOException {
-        return Sha256.of(host + "\n" + out.toRealPath()).substring(0, FOLDER_LENGTH);
+        return DigestUtils.sha256Hex(host + "\n" + out.toRealPath()).substring(0, FOLDER_LENGTH);
     }
 
     /** Empty if the name is not that of a Quorumbook topic with that prefix. */

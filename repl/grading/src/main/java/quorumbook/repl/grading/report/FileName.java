@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Derives a file name from an untrusted name. The result is valid on every file system, and different names give different results. */
 public final class FileName {
@@ -32,7 +32,7 @@ public final class FileName {
         String safePart =
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         String stem = safePart.isEmpty() ? "x" : safePart.substring(0, Math.min(MAX_STEM_LENGTH, safePart.length()));
-        return stem.replaceAll("-$", "") + "--" + Sha256.of(name).substring(0, HASH_DIGITS);
+        return stem.replaceAll("-$", "") + "--" + DigestUtils.sha256Hex(name).substring(0, HASH_DIGITS);
     }
 
     /** Maps each learner's key to a file name: the key if it is safe, else the name in any alphabet. A hash resolves collisions. */
@@ -44,7 +44,7 @@ public final class FileName {
                         key,
                         keysWithStem.size() == 1 || of(key).equals(stem)
                                 ? stem
-                                : stem + "--" + Sha256.of(key).substring(0, HASH_DIGITS))));
+                                : stem + "--" + DigestUtils.sha256Hex(key).substring(0, HASH_DIGITS))));
         return files;
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.grading.rubric.Scored;
 import quorumbook.repl.i18n.Translator;
 
@@ -50,7 +50,7 @@ public final class PageVersion {
                     each.adjustment().labels(),
                     each.adjustment().text()));
         }
-        return Sha256.of(content.toString());
+        return DigestUtils.sha256Hex(content.toString());
     }
 
     static String insertIntoHead(String page, String version) {

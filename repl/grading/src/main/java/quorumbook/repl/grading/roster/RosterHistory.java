@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import quorumbook.repl.file.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.grading.intake.Learners;
 
 /**
@@ -75,7 +75,7 @@ public record RosterHistory(Map<String, List<String>> students) {
                 Spelling.rotations(student.name()).stream().sorted().findFirst().orElse("");
         return Stream.of(nameInAnyOrder, student.number(), student.login(), student.email(), student.canvasId())
                 .filter(each -> !each.isEmpty())
-                .map(each -> Sha256.of(Spelling.id(each)).substring(0, DIGEST_LENGTH))
+                .map(each -> DigestUtils.sha256Hex(Spelling.id(each)).substring(0, DIGEST_LENGTH))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -1,8 +1,8 @@
 package quorumbook.repl.grading.run;
 
 import java.nio.ByteBuffer;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.Sha256;
 
 /**
  * One learner's submission to one exercise that is to be graded.
@@ -24,12 +24,12 @@ public record GradingTask(String learner, LessonId exercise, String text, String
     }
 
     public static GradingTask of(String learner, LessonId exercise, String text, long seed) {
-        return new GradingTask(learner, exercise, text, Sha256.of(text), seed);
+        return new GradingTask(learner, exercise, text, DigestUtils.sha256Hex(text), seed);
     }
 
     /** Derives the seed of a learner's attempt from the run's seed. It does not depend on the machine, the other learners or the order. */
     public static long seed(long runSeed, String learner, String exercise) {
-        byte[] hash = Sha256.digest(runSeed + "\n" + learner + "\n" + exercise);
+        byte[] hash = DigestUtils.sha256(runSeed + "\n" + learner + "\n" + exercise);
         return Math.floorMod(ByteBuffer.wrap(hash).getLong(), SEED_BOUND);
     }
 }

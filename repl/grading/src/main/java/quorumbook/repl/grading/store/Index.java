@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.Outcome;
@@ -64,7 +64,7 @@ final class Index {
         static Line of(Receipt receipt) throws IOException {
             return of(
                     receipt.result(),
-                    Sha256.of(StoredFile.bytes(receipt.folder().resolve(Manifest.FILE))));
+                    DigestUtils.sha256Hex(StoredFile.bytes(receipt.folder().resolve(Manifest.FILE))));
         }
 
         static Line of(AttemptResult result, String sha256) {

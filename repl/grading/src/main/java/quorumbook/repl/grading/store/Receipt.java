@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.HistoryFile;
 import quorumbook.labs.io.AtomicFiles;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -80,7 +80,9 @@ public record Receipt(
             // Open only files that were found in the folder, because a receipt is untrusted and may name any path.
             if (!unverified.remove(each.getKey())) {
                 changed.add(each.getKey() + " is missing");
-            } else if (!Sha256.ofFile(folder.resolve(each.getKey())).equals(each.getValue())) {
+            } else if (!new DigestUtils("SHA-256")
+                    .digestAsHex(folder.resolve(each.getKey()))
+                    .equals(each.getValue())) {
                 changed.add(each.getKey() + " was changed");
             }
         }
@@ -117,7 +119,7 @@ public record Receipt(
     }
 
     private static boolean matches(AttemptResult result, Optional<String> submission) {
-        return submission.isEmpty() || result.submitted().equals(Sha256.of(submission.get()));
+        return submission.isEmpty() || result.submitted().equals(DigestUtils.sha256Hex(submission.get()));
     }
 
     private static StoreException changedReceiptError(Path folder, String what) {
@@ -154,13 +156,13 @@ public record Receipt(
         }
         SortedMap<String, String> sums = new TreeMap<>();
         for (String file : files(folder)) {
-            sums.put(file, Sha256.ofFile(folder.resolve(file)));
+            sums.put(file, new DigestUtils("SHA-256").digestAsHex(folder.resolve(file)));
         }
         String text = Manifest.of(run.result(), input.shape(), input.timeLimit(), sums)
                 .text();
         Disk.write(folder.resolve(Manifest.FILE), text);
         AtomicFiles.syncFolder(folder);
-        return Sha256.of(text);
+        return DigestUtils.sha256Hex(text);
     }
 
     private static void writeTry(Path folder, RunRecord run) throws IOException {

@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.labs.io.LockFile;
 import quorumbook.repl.file.PrivateFiles;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.file.StoredFile;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.ResultJson;
@@ -245,7 +245,7 @@ public final class Store implements AutoCloseable {
         return file.isEmpty()
                 ? Optional.empty()
                 : Optional.of(StoredFile.text(file.get()))
-                        .filter(text -> Sha256.of(text).equals(result.submitted()));
+                        .filter(text -> DigestUtils.sha256Hex(text).equals(result.submitted()));
     }
 
     /** Whether there is any receipt, intact or not, for the result's learner and exercise. */

@@ -3,8 +3,8 @@ package quorumbook.repl.grading.term;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.history.Sentence;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.facts.Fact;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.rubric.Adjustment;
@@ -37,7 +37,7 @@ public record MarkedWork(
 
     /** A hash of the work and its mark. The marking page sends it back, to identify the state that it has shown. */
     public String version() {
-        return Sha256.of(snapshot() + "\n" + mark);
+        return DigestUtils.sha256Hex(snapshot() + "\n" + mark);
     }
 
     /** The points that the teacher has set, as text; empty if the teacher has not set points. */

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.text.Texts;
 import quorumbook.lessons.text.DecodedText;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.roster.People;
 import quorumbook.repl.grading.roster.Person;
 import quorumbook.repl.grading.rubric.Score;
@@ -185,7 +185,7 @@ final class OverridesFile implements Layout<String> {
         String exercise = ExerciseName.resolve(cells.getOrDefault("exercise", ""), knownExercises, where);
         String pointsCell = cells.getOrDefault("points", "");
         String comment = comment(unescaped(cells.getOrDefault("comment", "")), where);
-        String digest = Sha256.of(String.join(
+        String digest = DigestUtils.sha256Hex(String.join(
                 "\n",
                 student.replaceFirst("^0+", ""),
                 exercise,

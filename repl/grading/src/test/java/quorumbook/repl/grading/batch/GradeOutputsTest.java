@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
 import quorumbook.repl.course.CourseContent;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.facts.Questions;
 import quorumbook.repl.grading.format.Case;
 import quorumbook.repl.grading.format.Format;
@@ -98,7 +98,7 @@ class GradeOutputsTest {
         Path out = temp.resolve("week");
         String code = "// zookeeper/tree\n// /answer opened: yes\nzk create /shop\n";
         AttemptResult tree = new Handmade("zoe", "zookeeper/tree")
-                .submitted(Sha256.of(code))
+                .submitted(DigestUtils.sha256Hex(code))
                 .pass("one")
                 .done();
         AttemptResult lock = new AttemptResult(
@@ -222,7 +222,7 @@ class GradeOutputsTest {
     private static AttemptResult keepFailed(
             Store store, String learner, String exercise, String text, String... reasons) throws IOException {
         Handmade result =
-                new Handmade(learner, exercise).attempt(UUID.randomUUID()).submitted(Sha256.of(text));
+                new Handmade(learner, exercise).attempt(UUID.randomUUID()).submitted(DigestUtils.sha256Hex(text));
         for (int each = 0; each < reasons.length; each++) {
             result.fail("check-" + each, "it works", reasons[each], 0);
         }

@@ -13,11 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cluster.Folders;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.store.Store;
 
 class IntakesTest {
@@ -465,8 +465,8 @@ class IntakesTest {
 
         assertThat(learners(group))
                 .containsExactlyInAnyOrder(
-                        composed + "~" + Sha256.of(composed).substring(0, 4),
-                        composed + "~" + Sha256.of(decomposed).substring(0, 4));
+                        composed + "~" + DigestUtils.sha256Hex(composed).substring(0, 4),
+                        composed + "~" + DigestUtils.sha256Hex(decomposed).substring(0, 4));
     }
 
     @Test

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.grading.result.AttemptResult;
 import quorumbook.repl.grading.result.CheckResult;
 import quorumbook.repl.grading.result.Engine;
@@ -19,7 +19,7 @@ import quorumbook.repl.grading.result.Outcome;
 final class Attempts {
     static final Instant NOON = Instant.parse("2026-11-22T12:00:00.123456Z");
     static final String TEXT = "zk create /app ü\n";
-    static final String SUM = Sha256.of(TEXT);
+    static final String SUM = DigestUtils.sha256Hex(TEXT);
     static final String SHAPE = "a standalone ZooKeeper server";
 
     private Attempts() {}

@@ -6,8 +6,8 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.labs.text.Texts;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.net.tls.Pin;
 
 /**
@@ -96,7 +96,7 @@ public record Invitation(String host, int port, Pin pin, String joinCode) {
     }
 
     private static String checksum(String host, int port, String payload) {
-        return encode(new BigInteger(1, Sha256.digest(host + ":" + port + "/" + payload)), CHECKSUM_LENGTH);
+        return encode(new BigInteger(1, DigestUtils.sha256(host + ":" + port + "/" + payload)), CHECKSUM_LENGTH);
     }
 
     /** The lowest {@code length} digits of the number. */

@@ -3,8 +3,8 @@ package quorumbook.repl.classroom.protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.attempt.Submission;
-import quorumbook.repl.file.Sha256;
 
 /**
  * The server's response when a workbook joins or reconnects.
@@ -27,6 +27,6 @@ public record Welcome(
 
     /** The SHA-256 of a submission without the comment lines that Quorumbook adds to it, so that those lines do not affect the digest. */
     public static String digest(String submission) {
-        return Sha256.of(Submission.withoutGeneratedComments(submission));
+        return DigestUtils.sha256Hex(Submission.withoutGeneratedComments(submission));
     }
 }

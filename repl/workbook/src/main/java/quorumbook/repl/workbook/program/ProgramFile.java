@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import quorumbook.labs.io.AtomicFiles;
@@ -14,7 +15,6 @@ import quorumbook.labs.text.Texts;
 import quorumbook.lessons.LessonId;
 import quorumbook.repl.file.LessonFiles;
 import quorumbook.repl.file.SavedText;
-import quorumbook.repl.file.Sha256;
 
 /**
  * The file that holds the learner's program for one exercise. Editors and other workbooks may change it at any time, so it is read
@@ -38,7 +38,7 @@ public final class ProgramFile implements EditedFile {
     public record Saved(String text, String version) {
         static Saved of(String text) {
             String withLineFeeds = text.replace("\r\n", "\n").replace('\r', '\n');
-            return new Saved(withLineFeeds, Sha256.of(withLineFeeds));
+            return new Saved(withLineFeeds, DigestUtils.sha256Hex(withLineFeeds));
         }
     }
 

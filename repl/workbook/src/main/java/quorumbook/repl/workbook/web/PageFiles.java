@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import quorumbook.repl.attempt.AttemptSession;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.workbook.Workbook;
 import quorumbook.repl.workbook.program.EditedFile;
 import quorumbook.repl.workbook.program.PlainFile;
@@ -54,6 +54,6 @@ final class PageFiles {
     }
 
     private static String keyOf(Path file) {
-        return Sha256.of(file.toAbsolutePath().normalize().toString());
+        return DigestUtils.sha256Hex(file.toAbsolutePath().normalize().toString());
     }
 }

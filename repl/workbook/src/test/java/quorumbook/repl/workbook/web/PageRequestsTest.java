@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import quorumbook.labs.io.AtomicFiles;
 import quorumbook.lessons.LessonId;
-import quorumbook.repl.file.Sha256;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.page.Span;
@@ -83,7 +83,7 @@ class PageRequestsTest extends WorkbookWithPage {
             assertThat(get(address.resolve("/wrong/" + path)).statusCode()).isEqualTo(403);
         }
         Path secret = Files.writeString(folder.resolve("secret"), "text");
-        for (String key : List.of(secret.toUri().getRawPath(), Sha256.of(secret.toString()))) {
+        for (String key : List.of(secret.toUri().getRawPath(), DigestUtils.sha256Hex(secret.toString()))) {
             assertThat(get(address.resolve("download?file=" + key)).statusCode())
                     .isEqualTo(404);
             assertThat(get(address.resolve("program?lesson=" + key)).statusCode())
@@ -121,7 +121,8 @@ class PageRequestsTest extends WorkbookWithPage {
         var opened = input("typed", "/edit " + settings);
         runClick();
         assertThat(opened.join().statusCode()).isEqualTo(200);
-        String route = "program?lesson=" + Sha256.of(settings.toString()) + "&version=" + Sha256.of("");
+        String route = "program?lesson=" + DigestUtils.sha256Hex(settings.toString()) + "&version="
+                + DigestUtils.sha256Hex("");
         assertThat(post(route, "tickTime=2000").join().statusCode()).isEqualTo(200);
         assertThat(post(route, "tickTime=1").join().statusCode()).isEqualTo(409);
         assertThat(settings).hasContent("tickTime=2000");
@@ -135,7 +136,7 @@ class PageRequestsTest extends WorkbookWithPage {
                 .show(Page.builder()
                         .aboutFile(written, 0, Span.plain("written"))
                         .build());
-        String link = "download?file=" + Sha256.of(written.toString());
+        String link = "download?file=" + DigestUtils.sha256Hex(written.toString());
         assertThat(get(address).body()).contains(link);
         HttpResponse<String> response = get(address.resolve(link));
         assertThat(response.body()).isEqualTo("<script>");
