@@ -80,6 +80,8 @@ final class Room implements AutoCloseable {
                         "tree",
                         "--seed",
                         "7",
+                        "--answer",
+                        "verdict=stands",
                         "--out",
                         out.toString()),
                 options);
