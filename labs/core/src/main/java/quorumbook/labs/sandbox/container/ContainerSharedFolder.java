@@ -134,11 +134,23 @@ record ContainerSharedFolder(Engine engine, String id, String folder) implements
                 }
             });
         } catch (NotFoundException e) {
-            // The untrusted program has deleted the folder, or somebody has removed the holder container.
+            // Docker also answers so if somebody has removed the holder, which is not the program's doing.
+            if (!isHolderRunning()) {
+                throw new ClusterException("The container that holds the program's files is gone.", e);
+            }
             return Map.of();
         } catch (DockerException e) {
             throw new ClusterException("Nobody can read what a stranger's program has written: " + e.getMessage(), e);
         }
+    }
+
+    private boolean isHolderRunning() {
+        return !engine.call(
+                        "looking for the holder of a shared folder",
+                        docker -> docker.listContainersCmd()
+                                .withIdFilter(List.of(id))
+                                .exec())
+                .isEmpty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package quorumbook.labs.sandbox.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.VolumesFrom;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import quorumbook.labs.cell.Shelf;
+import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.container.Engine;
 import quorumbook.labs.cluster.container.EngineAddress;
@@ -108,6 +110,13 @@ class ContainerSharedFolderIT {
                 + " && dd if=/dev/zero of=large bs=1k count=100 2>/dev/null && echo here > zoo.cfg");
 
         assertThat(shelf.files()).containsOnlyKeys("zoo.cfg");
+    }
+
+    @Test
+    void aRemovedHolderIsNotTakenForAnEmptyFolder() {
+        shelf.close();
+
+        assertThatThrownBy(shelf::files).isInstanceOf(ClusterException.class).hasMessageContaining("is gone");
     }
 
     @Test
