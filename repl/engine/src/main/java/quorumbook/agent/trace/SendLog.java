@@ -53,8 +53,10 @@ public final class SendLog implements ProducerInterceptor<Object, Object> {
     /** Kafka reports an outcome with the record's headers, and with nothing else that identifies the record. */
     private final Map<Headers, Integer> pending = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    @SuppressWarnings("ThreadLocalUsage") // One thread may send with several producers, and each has its own interceptor.
+    /** One thread may send with several producers, and each has its own interceptor. */
+    @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<Headers> latestOfThread = new ThreadLocal<>();
+
     private Map<String, ?> settings = Map.of();
     private Mode mode = Mode.ACKNOWLEDGED;
 
