@@ -39,7 +39,7 @@ class TeacherFilesTest extends ReleasedTerm {
         assertThat(grade()).isEqualTo(2);
         assertThat(folder.resolve("grades/remarks.txt"))
                 .content(UTF_8)
-                .contains("overrides.csv:2: the file is not UTF-8", "B³¹d w wersji", "decimals: The points are 8.5.");
+                .contains("overrides.csv:2: the file is not UTF-8", "Błąd w wersji", "decimals: The points are 8.5.");
         assertThat(grade("--answer=comma=decimals")).isZero();
         assertThat(folder.resolve(GRADEBOOK)).content().contains("Ana-Ruiz,10.00,8.50,");
     }

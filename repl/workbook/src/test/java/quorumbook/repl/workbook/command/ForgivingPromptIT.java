@@ -35,7 +35,10 @@ class ForgivingPromptIT extends AtThePrompt {
                 .contains("deleteall")
                 .doesNotContain("[box");
         assertThat(outputOf("echo ruok | nc localhost 2181")).contains("imok");
-        assertThat(outputOf("zk srvr zk1 | grep Mode").strip()).isEqualTo("Mode: standalone");
+        // The notice that zk1 serves comes from a poll, and may appear during any of these commands.
+        assertThat(outputOf("zk srvr zk1 | grep Mode"))
+                .contains("Mode: standalone")
+                .doesNotContain("Zxid");
         assertThat(outputOf("zk connect localhost:2181\nzk ls /")).contains("stands for", "zookeeper]");
         assertThat(outputOf("/hint")).contains("hint 1 of");
         assertThat(dialogue.complete("kafka-", 6)).hasSizeBetween(20, 40);
