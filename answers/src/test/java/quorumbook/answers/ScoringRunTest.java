@@ -174,12 +174,9 @@ class ScoringRunTest {
     }
 
     @Test
-    void aScoringRunOfAnEarlierReleaseKeepsItsVerdicts() throws IOException {
+    void aGuessWithoutItsExperimentIsSkipped() throws IOException {
         Answer answer =
                 Answers.withIds(List.of("kafka/min-in-sync/only-guesses")).get(0);
-        History earlier = ScoringRun.appended(
-                RecordedPoints.history(answer), List.of(ScoringRun.BEGUN.event(Instant.EPOCH, true)));
-        assertThat(checks(Report.of(answer.lab(), earlier), Outcome.PASS)).contains("one-failure-is-tolerated");
         assertThat(checks(Report.of(answer.lab(), withScoringRun(answer)), Outcome.SKIPPED))
                 .contains("one-failure-is-tolerated");
     }

@@ -22,7 +22,6 @@ import quorumbook.labs.Patience;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.history.Event;
-import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Waited;
 import quorumbook.labs.probe.GroupProbe;
 import quorumbook.labs.probe.GroupStatus;
@@ -36,7 +35,6 @@ public final class WorkerGroup {
 
     public static final String PROCESSED = "processed";
 
-    private static final Note<String> STATE = Note.text("group ");
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(10);
 
     /** The pause between queries. Many cases wait at once, and their queries must not keep the broker busy. */
