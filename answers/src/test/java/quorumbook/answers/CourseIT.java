@@ -58,7 +58,10 @@ class CourseIT {
 
         Path exercise = folder.resolve("my course/shop/opening/Opening.java");
         Files.writeString(exercise, Files.readString(exercise).replace("\"open\"", "\"ajar\""));
-        assertThat(run(1, "replay", receipt, "--course", "my course")).contains("The course has changed");
+        assertThat(run(0, "replay", receipt, "--course", "my course"))
+                .contains("The course has changed", "✓ the sign says open", "these are the stored verdicts");
+        assertThat(run(1, "replay", receipt, "--course", "my course", "--run", "--trust"))
+                .contains("Other verdicts than before.");
         run(0, grade);
         assertThat(receipts()).as("a changed course is graded again").hasSize(4);
 
