@@ -63,6 +63,9 @@ final class PlayCli implements Callable<Integer> {
     @Mixin
     private final ClassPathOption classPath = new ClassPathOption();
 
+    @Mixin
+    private final PageOption page = new PageOption();
+
     @Override
     public Integer call() {
         classPath.apply(spec);
@@ -85,8 +88,8 @@ final class PlayCli implements Callable<Integer> {
                             .orElseGet(new PlayOptions(kind, servers, brokers, controllers)::cluster)),
                     experiment,
                     Quorumbook.language(spec),
-                    Quorumbook.opensPage(spec),
-                    Quorumbook.pagePort(spec));
+                    page.opensPage(spec),
+                    page.port(spec));
         } catch (IllegalArgumentException e) {
             throw Usage.wrong(spec, String.valueOf(e.getMessage()));
         }

@@ -26,7 +26,6 @@ import quorumbook.repl.i18n.TranslationException;
 import quorumbook.repl.i18n.Translator;
 import quorumbook.repl.page.Screen;
 import quorumbook.repl.proof.ProofException;
-import quorumbook.repl.workbook.web.LivePage;
 
 /** The root command of the command line. Without a sub-command it opens the prompt. */
 @Command(
@@ -87,29 +86,11 @@ public final class Quorumbook implements Callable<Integer> {
             description = "The language of lessons, pages and doctor: en or zh. Default: QUORUMBOOK_LANG.")
     private Optional<String> language = Optional.empty();
 
-    @Option(names = "--web", description = "Also open the workbook in the browser, with the lesson beside an editor.")
-    private boolean web;
+    @Mixin
+    private final PageOption page = new PageOption();
 
-    @Option(
-            names = "--port",
-            paramLabel = "N",
-            description = "The loopback port of --web. Default: QUORUMBOOK_PORT, or a free one.")
-    private Optional<String> port = Optional.empty();
-
-    static Optional<Integer> pagePort(CommandLine.Model.CommandSpec spec) {
-        Optional<String> port = ((Quorumbook) spec.root().userObject()).port;
-        if (port.isPresent() && !opensPage(spec)) {
-            throw Usage.wrong(spec, "--port is the port of the page, so it needs --web.");
-        }
-        try {
-            return port.map(text -> LivePage.port("--port", text));
-        } catch (IllegalArgumentException e) {
-            throw Usage.wrong(spec, String.valueOf(e.getMessage()));
-        }
-    }
-
-    static boolean opensPage(CommandLine.Model.CommandSpec spec) {
-        return ((Quorumbook) spec.root().userObject()).web;
+    static PageOption pageOption(CommandLine.Model.CommandSpec spec) {
+        return ((Quorumbook) spec.root().userObject()).page;
     }
 
     static Optional<String> language(CommandLine.Model.CommandSpec spec) {
@@ -239,6 +220,12 @@ public final class Quorumbook implements Callable<Integer> {
         classPath.apply(ownSpec);
         return prompt.open(
                 runtime.choice(),
-                new Prompt.Start(course, Optional.empty(), Optional.empty(), language, web, pagePort(ownSpec)));
+                new Prompt.Start(
+                        course,
+                        Optional.empty(),
+                        Optional.empty(),
+                        language,
+                        page.opensPage(ownSpec),
+                        page.port(ownSpec)));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlayCliTest extends Listening {
     private final List<String> opened = new ArrayList<>();
@@ -45,6 +46,19 @@ class PlayCliTest extends Listening {
         assertThat(run(line)).isEqualTo(Quorumbook.USAGE);
         assertThat(said()).contains(message);
         assertThat(opened).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"play lost-records --web --port 8111", "--web --port 8111 play kafka", "--web play --port 8111"})
+    void thePageOpensWhereverItsOptionsStand(String line) {
+        int code = Quorumbook.run(line.split(" "), (runtime, start) -> {
+            opened.add(start.opensPage() + " " + start.port().orElseThrow());
+            return 0;
+        });
+
+        assertThat(code).as(said()).isZero();
+        assertThat(opened).containsExactly("true 8111");
     }
 
     @Test
