@@ -130,7 +130,7 @@ final class PromptLauncher {
             app.reportTo(workbook.screen());
             prepare(workbook, conversation, start);
             if (playground.isPresent()) {
-                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
+                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInputs(start));
             }
             inBackground(() -> {
                 screen.awaitFirstPrompt();
@@ -140,7 +140,7 @@ final class PromptLauncher {
             if (start.opensPage()) {
                 screen.showWithoutPager(first);
                 workbook.mirror().keepForListener(first);
-                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInput(start));
+                return InteractivePrompt.run(conversation, screen, places.inputHistory(), firstInputs(start));
             }
             screen.show(first);
             return InteractivePrompt.run(conversation, screen, places.inputHistory());
@@ -162,9 +162,11 @@ final class PromptLauncher {
                                 .resume()
                                 .then(workbook.quizzes().reminder()));
             }
-            if (conversation.submitAll(firstInput(start)) == InputResult.FAILED
-                    && !hasExperimentFailed(workbook, conversation, start)) {
-                return Main.INFRASTRUCTURE_FAILURE;
+            for (String input : firstInputs(start)) {
+                if (conversation.submitAll(input) == InputResult.FAILED
+                        && !hasExperimentFailed(workbook, conversation, start)) {
+                    return Main.INFRASTRUCTURE_FAILURE;
+                }
             }
             screen.serve(conversation);
             return 0;
@@ -199,15 +201,15 @@ final class PromptLauncher {
         inBackground(workbook.classroom()::resume);
     }
 
-    private static String firstInput(Prompt.Start start) {
-        String playground = start.playground().isPresent() ? SHOW_PLAYGROUND : "";
+    private static List<String> firstInputs(Prompt.Start start) {
         if (!start.opensPage()) {
-            return playground;
+            return List.of(SHOW_PLAYGROUND);
         }
-        // The page must be open before an experiment begins.
-        return start.experiment().isPresent()
-                ? openPageCommand(start) + "\n" + playground
-                : (playground + "\n" + openPageCommand(start)).strip();
+        // The page shows only inputs that begin after it has opened, so an experiment is an input of its own.
+        if (start.experiment().isPresent()) {
+            return List.of(openPageCommand(start), SHOW_PLAYGROUND);
+        }
+        return List.of((start.playground().isPresent() ? SHOW_PLAYGROUND + "\n" : "") + openPageCommand(start));
     }
 
     private static String openPageCommand(Prompt.Start start) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
@@ -34,21 +35,24 @@ public final class InteractivePrompt {
 
     /** Runs the loop until {@code /exit} or Ctrl-D, and returns the exit code 0, even if inputs have failed. */
     public static int run(Conversation conversation, InteractiveScreen screen, Path history) {
-        return run(conversation, screen, history, "");
+        return run(conversation, screen, history, List.of());
     }
 
-    /** Runs the input {@code first}, which Ctrl-C can stop like any other input, and then the loop. */
-    public static int run(Conversation conversation, InteractiveScreen screen, Path history, String first) {
+    /** Runs the inputs {@code first}, which Ctrl-C can stop like any other, and then the loop. */
+    public static int run(Conversation conversation, InteractiveScreen screen, Path history, List<String> first) {
         new InteractivePrompt(conversation, screen, history).loop(first);
         return 0;
     }
 
-    private void loop(String first) {
+    private void loop(List<String> first) {
         screen.follow(conversation::status);
         screen.acceptFrom(conversation::remoteCommands);
         InputSource line = screen.keyboard() == Keyboard.COOKED ? cookedInput() : lineEditorInput();
         boolean showsOffer = true;
-        InputResult turn = first.isEmpty() ? InputResult.DONE : submit(first);
+        InputResult turn = InputResult.DONE;
+        for (String input : first) {
+            turn = submit(input);
+        }
         while (turn != InputResult.LEAVE) {
             try {
                 String input =

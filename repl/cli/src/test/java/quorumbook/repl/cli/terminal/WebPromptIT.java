@@ -160,6 +160,27 @@ class WebPromptIT {
         }
     }
 
+    @Test
+    void thePageShowsTheCommentsOfAnExperiment() throws Exception {
+        Path experiment = Files.writeString(
+                folder.resolve("own.jsh"), "// play zookeeper --servers 1\n\n// Is the tree empty?\nzk ls /\n");
+        Path output = folder.resolve("output");
+        Process process = start("", output, "play", experiment.toString(), "--web");
+        try {
+            assertThat(Eventually.holds(PATIENCE, () -> Files.readString(output).contains("The experiment has ended")))
+                    .isTrue();
+            URI address = URI.create(first("(http://127[\\w.:/-]+)\\s", Files.readString(output)));
+
+            assertThat(HttpClient.newHttpClient()
+                            .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("Is the tree empty?");
+        } finally {
+            process.destroy();
+            process.waitFor();
+        }
+    }
+
     private static String first(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
