@@ -1,5 +1,7 @@
 package quorumbook.repl.input;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.regex.Pattern;
 
 /** The language of an input, as determined by its first line. */
@@ -24,8 +26,24 @@ public enum Language {
     private static final Pattern ZK_LINE = Pattern.compile("zk\\s+(?:(?!instanceof\\b)[A-Za-z]|-server\\s)");
     private static final Pattern COMMAND_LINE = Pattern.compile("/(?:[^/*]|$)");
 
+    /** After each input, saving an attempt asks again about all of its lines. The weight of a line is its length. */
+    private static final Cache<String, Language> BY_FIRST_LINE = CacheBuilder.newBuilder()
+            .maximumWeight(1_000_000)
+            .weigher((String line, Language language) -> line.length())
+            .build();
+
     public static Language of(String input) {
         String line = input.stripLeading().lines().findFirst().orElse("").stripTrailing();
+        // A loading cache would not do, because translating a line calls this method again.
+        Language language = BY_FIRST_LINE.getIfPresent(line);
+        if (language == null) {
+            language = ofLine(line);
+            BY_FIRST_LINE.put(line, language);
+        }
+        return language;
+    }
+
+    private static Language ofLine(String line) {
         if (KAFKA_LINE.matcher(line).lookingAt()) {
             return KAFKA;
         }

@@ -35,6 +35,10 @@ public final class ProgramWarnings {
     private static final int MAX_LINES = 1500;
 
     private static final int MAX_MEMBERS = 500;
+
+    /** Each is parsed alone, and its tree keeps half a megabyte of javac's tables alive. */
+    private static final int MAX_DECLARATIONS = 100;
+
     private static final int MAX_NOTES = 3;
 
     private final String text;
@@ -65,11 +69,14 @@ public final class ProgramWarnings {
     private ProgramWarnings(String text, List<String> requiredMethods) {
         this.text = text;
         this.requiredMethods = requiredMethods;
-        new ProgramSource(text, InputReader.WITHOUT_JSHELL)
+        List<ProgramSource.LocatedInput> declarations = new ProgramSource(text, InputReader.WITHOUT_JSHELL)
                 .locatedInputs().stream()
                         .filter(each ->
                                 each.input().isDeclaration() || each.input().isInitializerBlock())
-                        .forEach(this::add);
+                        .toList();
+        if (declarations.size() <= MAX_DECLARATIONS) {
+            declarations.forEach(this::add);
+        }
     }
 
     /** The warnings, in the order of the text. Empty unless the exercise's check calls a program. */

@@ -3,6 +3,7 @@ package quorumbook.repl.engine.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,12 @@ class ProgramWarningsTest {
                 .asString()
                 .startsWith("Line " + line + ":")
                 .contains(words);
+    }
+
+    @Test
+    void aProgramWithHundredsOfDeclarationsIsNotParsedForWarnings() {
+        assertThat(warnings("void run() {}~".repeat(50))).isNotEmpty();
+        assertThat(warnings("void run() {}~".repeat(400))).isEmpty();
     }
 
     @ParameterizedTest

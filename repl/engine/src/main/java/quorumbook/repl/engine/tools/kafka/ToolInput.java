@@ -10,13 +10,24 @@ import java.util.function.Supplier;
 /**
  * The standard input of a tool.
  *
- * @param nextLine supplies the next line; empty at the end of the input
+ * @param nextLine supplies the next line, or several with line breaks between them; empty at the end of the input
  * @param typedLines the lines that the user has typed so far; empty if the input is not interactive
  */
 record ToolInput(Supplier<Optional<String>> nextLine, List<String> typedLines) {
+    /** Each request is a round trip between two JVMs, so it gets as many lines as fit into this length. */
+    private static final int CHARACTERS_PER_REQUEST = 16 * 1024;
+
     static ToolInput ofLines(List<String> lines) {
         Iterator<String> rest = lines.iterator();
-        return new ToolInput(() -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty(), List.of());
+        return new ToolInput(() -> rest.hasNext() ? Optional.of(nextLines(rest)) : Optional.empty(), List.of());
+    }
+
+    private static String nextLines(Iterator<String> rest) {
+        StringBuilder text = new StringBuilder(rest.next());
+        while (rest.hasNext() && text.length() < CHARACTERS_PER_REQUEST) {
+            text.append('\n').append(rest.next());
+        }
+        return text.toString();
     }
 
     /** @param readLine reads one line from the user */
