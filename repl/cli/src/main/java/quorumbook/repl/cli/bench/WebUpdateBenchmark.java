@@ -40,7 +40,7 @@ import quorumbook.repl.workbook.web.LivePage;
 final class WebUpdateBenchmark implements SpeedBenchmark {
     private static final Figure SERVER = figure("web-server", "a paused server to the page");
     private static final Figure ZNODE = figure("web-znode", "a new znode to the page");
-    private static final Figure OFFSET = figure("web-offset", "a new log end to the page");
+    private static final Figure OFFSET = figure("web-offset", "a new record to the page");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String TOPIC = "bench";
     private static final NodeId ZK = NodeId.zk(1);
@@ -127,6 +127,7 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
         Cluster cluster = attempt.orElseThrow().cluster();
         ZooKeeper client = attempt.orElseThrow().bench().zooKeeper();
         String name = "bench-" + ++changes;
+        String value = "record-" + changes;
         Map<String, Double> seconds = new HashMap<>();
         seconds.put(
                 ZNODE.name(),
@@ -138,9 +139,9 @@ final class WebUpdateBenchmark implements SpeedBenchmark {
                 OFFSET.name(),
                 time(
                         () -> producer.orElseThrow()
-                                .send(new ProducerRecord<>(TOPIC, name))
+                                .send(new ProducerRecord<>(TOPIC, value))
                                 .get(),
-                        "end " + changes + " "));
+                        value));
         seconds.put(SERVER.name(), time(() -> cluster.pause(ZK), "‖ paused"));
         time(() -> cluster.resume(ZK), ">standalone<");
         return seconds;
