@@ -35,32 +35,6 @@ core:
   - closing/when-to-use
   - closing/what-next
 
-# The lessons that each release added. An abbreviation such as "tr" means the oldest lesson that it fits.
-newer:
-  # 1.0.0
-  - [zookeeper/introduction, zookeeper/containers-and-ttl, zookeeper/acl, zookeeper/first-watch, zookeeper/java-client,
-     zookeeper/multi, zookeeper/size-limit, zookeeper/missed-events, zookeeper/persistent-watches,
-     zookeeper/rolling-restart, zookeeper/epoch-beats-zxid, zookeeper/quorum-loss, zookeeper/naming,
-     zookeeper/configuration, zookeeper/membership, zookeeper/discovery, zookeeper/load-balancing,
-     zookeeper/leader-fencing, kafka/introduction, kafka/first-client, kafka/idempotence, kafka/min-in-sync,
-     kafka/unclean-election, kafka/high-watermark, kafka/crash-recovery, kafka/kraft-quorum, kafka/consumer-groups,
-     kafka/offset-commits, kafka/add-a-broker, kafka/throughput, kafka/many-clients]
-  # 1.1.0
-  - [zookeeper/sync, zookeeper/reconfig, zookeeper/observers, zookeeper/on-disk, zookeeper/missing-server,
-     kafka/dead-letters, kafka/transactions, kafka/share-groups, kafka/retention, kafka/listeners, kafka/failing-writes,
-     kafka/growing-lag]
-  # 1.2.0
-  - [zookeeper/zab, zookeeper/split-brain, zookeeper/scheduler-assign, zookeeper/scheduler-reassign,
-     zookeeper/scheduler-take-over, zookeeper/scheduler-fencing, kafka/kraft-migration, kafka/rebalances,
-     kafka/database-offsets, kafka/racks, kafka/store-replicate, kafka/store-linearizable, kafka/store-retries,
-     kafka/store-snapshots]
-  # 1.4.0
-  - [zookeeper/java-lambdas, zookeeper/how-checks-work, zookeeper/java-threads, zookeeper/java-waiting,
-     zookeeper/java-helpers, zookeeper/java-shared-state, kafka/java-futures, zookeeper/own-project,
-     kafka/from-zookeeper, kafka/own-project, closing/recurring-ideas, closing/when-to-use, closing/what-next]
-  # 1.6.0
-  - [kafka/maintenance]
-
 tracks:
   - name: welcome
     title: Welcome

@@ -16,20 +16,14 @@ import java.util.function.Predicate;
  * @param showsAnswers whether {@code /answer} is enabled
  * @param lines for each lesson, the line of the file that lists it
  * @param core the lessons of the short path through the course; empty if there is none
- * @param generations the {@link #generation} of each lesson that was added to the course later
  */
 public record Syllabus(
-        List<Track> tracks,
-        int javaLevel,
-        boolean showsAnswers,
-        Map<LessonId, Integer> lines,
-        Set<LessonId> core,
-        Map<LessonId, Integer> generations) {
+        List<Track> tracks, int javaLevel, boolean showsAnswers, Map<LessonId, Integer> lines, Set<LessonId> core) {
     /** The Java release of the sandbox's default image. */
     static final int DEFAULT_JAVA_LEVEL = 17;
 
     public Syllabus(List<Track> tracks) {
-        this(tracks, DEFAULT_JAVA_LEVEL, true, Map.of(), Set.of(), Map.of());
+        this(tracks, DEFAULT_JAVA_LEVEL, true, Map.of(), Set.of());
     }
 
     /** The lessons on one subject. A track that names no chapters has a single chapter without a title. */
@@ -75,7 +69,6 @@ public record Syllabus(
         tracks = List.copyOf(tracks);
         lines = Map.copyOf(lines);
         core = Set.copyOf(core);
-        generations = Map.copyOf(generations);
         if (tracks.isEmpty()) {
             throw new LessonException(FILE + " lists no lesson; list at least one");
         }
@@ -164,15 +157,7 @@ public record Syllabus(
         List<LessonId> prefixMatches = lessons.stream()
                 .filter(id -> id.toString().startsWith(text) || id.name().startsWith(text))
                 .toList();
-        int oldest = prefixMatches.stream().mapToInt(this::generation).min().orElse(0);
-        List<LessonId> oldestMatches =
-                prefixMatches.stream().filter(id -> generation(id) == oldest).toList();
-        return oldestMatches.size() == 1 ? Optional.of(oldestMatches.get(0)) : Optional.empty();
-    }
-
-    /** 0 for the course's original lessons, and higher for each later addition. {@link #find} prefers the lowest generation. */
-    public int generation(LessonId id) {
-        return generations.getOrDefault(id, 0);
+        return prefixMatches.size() == 1 ? Optional.of(prefixMatches.get(0)) : Optional.empty();
     }
 
     /** The text to type for the lesson: its name, or its full id if the name would find a lesson of another track. */

@@ -50,6 +50,7 @@ final class SyllabusReader {
     }
 
     private Syllabus syllabus(Node root) {
+        // Stored courses may have the key "newer", which has no effect.
         Map<String, Node> settings =
                 mapping(root, "a syllabus", List.of("tracks", "answers", "java-level", "core", "newer"));
         List<Syllabus.Track> tracks =
@@ -62,22 +63,7 @@ final class SyllabusReader {
                 javaLevel,
                 Optional.ofNullable(settings.get("answers")).map(this::flag).orElse(true),
                 lines,
-                listedLessons(list(settings.get("core"))),
-                generations(settings.get("newer")));
-    }
-
-    /** Reads the key {@code newer}, which lists lessons added later. A plain id gets generation 1; the nth item, if a list, gets n. */
-    private Map<LessonId, Integer> generations(@Nullable Node newer) {
-        Map<LessonId, Integer> generations = new HashMap<>();
-        List<Node> items = list(newer);
-        for (int index = 0; index < items.size(); index++) {
-            Node item = items.get(index);
-            boolean isList = item instanceof SequenceNode;
-            for (LessonId id : listedLessons(isList ? list(item) : List.of(item))) {
-                generations.put(id, isList ? index + 1 : 1);
-            }
-        }
-        return generations;
+                listedLessons(list(settings.get("core"))));
     }
 
     /** Parses full lesson ids, each of which must be listed in a track. */

@@ -26,9 +26,6 @@ import quorumbook.repl.file.SavedText;
 
 /** Verifies that a course's syllabus, lessons and exercises refer to the same things. */
 final class CourseLint {
-    /** Only the built-in ids of release 1.0.0 (generation 1) are reserved, as a course may already use the id of a newer lesson. */
-    private static final int LAST_RESERVED_GENERATION = 1;
-
     private final CourseFolder course;
     private final List<String> errors = new ArrayList<>();
 
@@ -39,8 +36,7 @@ final class CourseLint {
     /** @throws CourseException with all errors */
     static void check(CourseFolder course, Path builtIn) {
         CourseLint lint = new CourseLint(course);
-        Syllabus builtInSyllabus = Syllabus.in(builtIn);
-        course.labs().forEach(lab -> lint.checkExercise(lab, builtInSyllabus));
+        course.labs().forEach(lint::checkExercise);
         course.labs().forEach(lint::checkStages);
         course.syllabus().lessons().forEach(id -> lint.checkLesson(id, builtIn));
         if (!lint.errors.isEmpty()) {
@@ -79,19 +75,9 @@ final class CourseLint {
         });
     }
 
-    private void checkExercise(Lab lab, Syllabus builtIn) {
+    private void checkExercise(Lab lab) {
         Path source = source(lab);
-        if (Catalogue.find(lab.id()).isPresent()
-                && builtIn.generation(LessonId.of(lab.id().toString())) <= LAST_RESERVED_GENERATION) {
-            error(
-                    source,
-                    lineOf(source, lab.id()),
-                    "%s is the id of a built-in exercise; choose another name",
-                    lab.id());
-        } else if (course.labs().stream()
-                        .filter(other -> other.id().equals(lab.id()))
-                        .count()
-                > 1) {
+        if (course.labs().stream().filter(other -> other.id().equals(lab.id())).count() > 1) {
             error(source, lineOf(source, lab.id()), "two exercises have the id %s; rename one", lab.id());
         }
         if (lab.checks().isEmpty()) {

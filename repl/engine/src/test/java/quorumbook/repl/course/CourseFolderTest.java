@@ -229,7 +229,6 @@ class CourseFolderTest {
                 "shop/opening.md | ${apples} | ${pears} | opening.md:12: the exercise gives no value 'pears'",
                 "shop/opening/Opening.java | .znode( | .node( | Opening.java:13: error: cannot find symbol",
                 "shop/opening/Opening.java | shop/opening | Shop | Opening.java:11: the exercise cannot be created",
-                "shop/opening/Opening.java | shop/opening | zookeeper/tree | Opening.java:11: zookeeper/tree is the id of a built-in",
                 "shop/opening/Opening.java | shop/opening | shop/opens | Opening.java:11: the exercise is named shop/opens",
                 "shop/opening/Opening.java | apples-are-stocked | shop-is-open | two checks have the id 'shop-is-open'",
                 "shop/tickets/Tickets.java | program(2, UNIQUE) | program(2) | Add it to program(…). Correct that line.",

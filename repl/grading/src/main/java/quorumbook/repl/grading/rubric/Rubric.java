@@ -18,8 +18,8 @@ import quorumbook.repl.grading.result.AttemptResult;
  * <li>A passed check earns its full points. Any other check earns the partial share that is stored in its result, or nothing.
  * <li>A failed safety check caps the exercise at P × its {@code cap} (0 by default). The points of the checks are then reduced in
  * proportion.
- * <li>Points are <em>open</em> if they could not be judged, through no fault of the learner. Open points are not earned, but they are never
- * shown as a zero.
+ * <li>Points are <em>open</em> if they could not be judged, through no fault of the learner, or wait for an answer of the teacher. Open
+ * points are not earned, but they are never shown as a zero.
  * </ol>
  *
  * <p>A safety check is one that the exercise declares as such, because it passes before anything is done, or that the rubric marks with

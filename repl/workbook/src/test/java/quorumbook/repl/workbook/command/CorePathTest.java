@@ -119,7 +119,7 @@ class CorePathTest extends AtThePrompt {
     }
 
     @Test
-    void everyAbbreviationOfAReleaseOpensTheSameLesson() throws IOException {
+    void noAbbreviationOfAReleaseOpensAnotherLesson() throws IOException {
         List<String> lines = Files.readAllLines(HOME.resolve("repl/cli/src/test/resources/released/abbreviations.txt"));
         for (String line : lines.subList(1, lines.size())) {
             List<String> words = List.of(line.split(" "));
@@ -130,11 +130,11 @@ class CorePathTest extends AtThePrompt {
                     String typed = whole.substring(0, length);
                     assertThat(workbook.content().syllabus().find(typed))
                             .as(typed)
-                            .contains(id);
+                            .isIn(Optional.of(id), Optional.empty());
                 }
             }
         }
-        assertThat(lessonAfter("/goto java")).isEqualTo("java-client");
+        assertThat(workbook.content().syllabus().find("java")).isEmpty();
         assertThat(lessonAfter("/goto java-l")).isEqualTo("java-lambdas");
     }
 
