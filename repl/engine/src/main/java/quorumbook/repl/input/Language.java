@@ -26,7 +26,7 @@ public enum Language {
     private static final Pattern ZK_LINE = Pattern.compile("zk\\s+(?:(?!instanceof\\b)[A-Za-z]|-server\\s)");
     private static final Pattern COMMAND_LINE = Pattern.compile("/(?:[^/*]|$)");
 
-    /** After each input, saving an attempt asks again about all of its lines. The weight of a line is its length. */
+    /** An attempt is saved after each input, which needs the language of all its lines again. The limit is in characters. */
     private static final Cache<String, Language> BY_FIRST_LINE = CacheBuilder.newBuilder()
             .maximumWeight(1_000_000)
             .weigher((String line, Language language) -> line.length())
@@ -34,7 +34,7 @@ public enum Language {
 
     public static Language of(String input) {
         String line = input.stripLeading().lines().findFirst().orElse("").stripTrailing();
-        // A loading cache would not do, because translating a line calls this method again.
+        // A loading cache cannot be used, because translating a line calls this method again.
         Language language = BY_FIRST_LINE.getIfPresent(line);
         if (language == null) {
             language = ofLine(line);

@@ -36,7 +36,7 @@ public final class ProgramWarnings {
 
     private static final int MAX_MEMBERS = 500;
 
-    /** Each is parsed alone, and its tree keeps half a megabyte of javac's tables alive. */
+    /** A program with more declarations gets no warnings, because the syntax tree of each one uses half a megabyte of memory. */
     private static final int MAX_DECLARATIONS = 100;
 
     private static final int MAX_NOTES = 3;

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param typedLines the lines that the user has typed so far; empty if the input is not interactive
  */
 record ToolInput(Supplier<Optional<String>> nextLine, List<String> typedLines) {
-    /** Each request is a round trip between two JVMs, so it gets as many lines as fit into this length. */
+    /** A request between two JVMs is slow, so lines are added to its reply until the reply has this length. */
     private static final int CHARACTERS_PER_REQUEST = 16 * 1024;
 
     static ToolInput ofLines(List<String> lines) {
