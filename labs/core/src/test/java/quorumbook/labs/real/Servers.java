@@ -11,7 +11,7 @@ import quorumbook.labs.cluster.Run;
 import quorumbook.labs.cluster.process.ProcessBackend;
 
 /** One ready cluster of real servers for a test class, gone with it. */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     private final Run run;
     private final Cluster cluster;
 
@@ -20,7 +20,7 @@ final class Servers implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    static Servers of(ClusterSpec spec) throws IOException {
+    public static Servers of(ClusterSpec spec) throws IOException {
         Path state = Files.createDirectories(Path.of("target", "it-state").toAbsolutePath());
         Run run = Run.begin(state);
         Cluster cluster =
@@ -28,7 +28,7 @@ final class Servers implements AutoCloseable {
         return new Servers(run, cluster);
     }
 
-    Cluster cluster() {
+    public Cluster cluster() {
         return cluster;
     }
 
