@@ -11,7 +11,7 @@ import quorumbook.repl.file.SavedText;
 /** Finds a course's imports of classes that it can compile against, but that a later release may change. */
 public final class UnsupportedImports {
     private static final Pattern INTERNAL = Pattern.compile(
-            "^\\s*import\\s+(?:static\\s+)?(quorumbook\\.(?:repl|agent|lessons|labs\\.(?:zookeeper|kafka|legacy|worker|search\\.(?:run|inject)))\\.[\\w.*]+)");
+            "^\\s*import\\s+(?:static\\s+)?(quorumbook\\.(?:repl|agent|lessons|labs\\.(?:zookeeper|kafka|worker|search\\.(?:run|inject)))\\.[\\w.*]+)");
 
     private UnsupportedImports() {}
 
