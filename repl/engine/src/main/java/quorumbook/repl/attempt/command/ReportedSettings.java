@@ -18,22 +18,22 @@ import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Role;
-import quorumbook.labs.observe.ServerSight;
 import quorumbook.repl.attempt.AttemptSession;
 
 /** The settings that a running broker reports: all keys that Kafka knows, with their values, defaults and sources. */
 record ReportedSettings(Admin admin, Config config) {
     private static final int TIMEOUT_MILLIS = 5000;
 
-    /** Asks the preferred node, or else another broker. Empty if none answers. */
+    /**
+     * Asks a running broker, if possible the preferred one. Empty if it does not answer. A broker that the last poll has not reached is the
+     * last choice, but is still asked, because that poll may be from before its start.
+     */
     static Optional<ReportedSettings> read(AttemptSession session, NodeId preferred) throws InterruptedException {
-        Optional<NodeId> broker = session.observation().stream()
-                .flatMap(seen -> seen.servers().stream())
-                .filter(server -> server.node().kind() == NodeId.Kind.KAFKA
-                        && server.condition() == Condition.RUNNING
-                        && server.role() != Role.SILENT)
-                .map(ServerSight::node)
-                .max(Comparator.comparing(preferred::equals));
+        Optional<NodeId> broker = session.attempt().cluster().conditions().entrySet().stream()
+                .filter(node -> node.getKey().kind() == NodeId.Kind.KAFKA && node.getValue() == Condition.RUNNING)
+                .map(Map.Entry::getKey)
+                .max(Comparator.comparing((NodeId node) -> hasAnsweredLastPoll(session, node))
+                        .thenComparing(preferred::equals));
         if (broker.isEmpty()) {
             return Optional.empty();
         }
@@ -51,6 +51,13 @@ record ReportedSettings(Admin admin, Config config) {
             Unexpected.logFailedPoll("a broker does not describe its settings", e);
             return Optional.empty();
         }
+    }
+
+    private static boolean hasAnsweredLastPoll(AttemptSession session, NodeId broker) {
+        return session.observation()
+                .flatMap(seen -> seen.of(broker))
+                .filter(server -> server.role() != Role.SILENT && server.role() != Role.DOWN)
+                .isPresent();
     }
 
     List<String> keys() {

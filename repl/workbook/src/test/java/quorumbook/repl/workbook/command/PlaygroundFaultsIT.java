@@ -78,6 +78,15 @@ class PlaygroundFaultsIT extends AtThePrompt {
     }
 
     @Test
+    void aMisspelledSettingIsRefusedBeforeAPollHasSeenWhichBrokerRuns() {
+        run("/play kafka --brokers 2\n/await\n/pause kafka2\n/await");
+
+        run("/pause kafka1\n/resume kafka2");
+
+        assertThat(refusal("/config kafka1 min.insync.replica=2")).contains("Did you mean min.insync.replicas");
+    }
+
+    @Test
     void theListOfDifferencesHasTheServersOwnDefaults() throws Exception {
         run("/play both");
         String listed = run("/config");
