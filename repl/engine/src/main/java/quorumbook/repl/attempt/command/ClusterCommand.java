@@ -1,9 +1,12 @@
 package quorumbook.repl.attempt.command;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Observation;
@@ -15,6 +18,7 @@ import quorumbook.repl.page.Span;
 /** Implements {@code /cluster}, which shows the state of each server, the sessions and their watches, and each replica. */
 final class ClusterCommand implements CommandHandler<AttemptSession> {
     private static final String WATCH = "--watch";
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
 
     @Override
     public List<String> choices(AttemptSession session, CommandArguments before) {
@@ -27,7 +31,7 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         Attempt attempt = session.attempt();
-        Optional<Observation> observation = session.observation();
+        Optional<Observation> observation = observeNow(session);
         if (observation.isEmpty()) {
             return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
         }
@@ -54,6 +58,21 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
                 cluster.spec().describe(), Texts.of(cluster.runtime())));
         return Reply.done(page(attempt, observation.get())
                 .then(Page.builder().gap().line(clusterDescription).build()));
+    }
+
+    /** Waits for a new poll, because in a script or in pasted lines the last one is from before the previous input. */
+    private static Optional<Observation> observeNow(AttemptSession session) throws InterruptedException {
+        Instant now = Instant.now();
+        Runnable restorePolling = session.pollFaster();
+        try {
+            Eventually.holds(
+                    POLL_TIMEOUT,
+                    () -> session.observation().stream()
+                            .allMatch(seen -> seen.at().isAfter(now)));
+            return session.observation();
+        } finally {
+            restorePolling.run();
+        }
     }
 
     private static Page replicas(AttemptSession session, String topic) throws Exception {

@@ -87,6 +87,14 @@ class PlaygroundFaultsIT extends AtThePrompt {
     }
 
     @Test
+    void theClusterCommandShowsTheEffectOfTheLineBefore() {
+        run("/play zookeeper\n/await");
+
+        assertThat(run("/kill zk1\n/cluster")).contains("zk1 down stopped");
+        assertThat(run("/pause zk2\n/cluster")).contains("zk2 silent paused");
+    }
+
+    @Test
     void theListOfDifferencesHasTheServersOwnDefaults() throws Exception {
         run("/play both");
         String listed = run("/config");
