@@ -60,7 +60,10 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
                 .then(Page.builder().gap().line(clusterDescription).build()));
     }
 
-    /** Waits for a new poll, because in a script or in pasted lines the last one is from before the previous input. */
+    /**
+     * Waits for a new poll. In a script or in pasted lines, the latest poll may be older than the previous input, such as {@code /kill}.
+     * Returns the latest poll if no new one arrives in time.
+     */
     private static Optional<Observation> observeNow(AttemptSession session) throws InterruptedException {
         Instant now = Instant.now();
         Runnable restorePolling = session.pollFaster();

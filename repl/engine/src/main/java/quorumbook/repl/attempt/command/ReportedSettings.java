@@ -25,8 +25,8 @@ record ReportedSettings(Admin admin, Config config) {
     private static final int TIMEOUT_MILLIS = 5000;
 
     /**
-     * Asks a running broker, if possible the preferred one. Empty if it does not answer. A broker that the last poll has not reached is the
-     * last choice, but is still asked, because that poll may be from before its start.
+     * Asks one running broker, and returns empty if it does not answer. Brokers that answered the last poll come first, and among them
+     * {@code preferred}. The others can be chosen too, because they may have started after that poll.
      */
     static Optional<ReportedSettings> read(AttemptSession session, NodeId preferred) throws InterruptedException {
         Optional<NodeId> broker = session.attempt().cluster().conditions().entrySet().stream()
