@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
 import quorumbook.labs.Lab;
 import quorumbook.labs.Report;
+import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.Condition;
 import quorumbook.labs.cluster.NodeId;
@@ -216,6 +217,22 @@ public final class AttemptSession {
     /** The state of the servers at the last poll; see {@link ClusterWatch}. Never blocks. */
     public Optional<Observation> observation() {
         return host.preparation(this).flatMap(any -> host.watch()).map(ClusterWatch::latest);
+    }
+
+    /** Waits for a poll that starts after this call. Returns empty if none has ended in time. */
+    public Optional<Observation> observeNow(Duration timeout) throws InterruptedException {
+        Instant now = Instant.now();
+        Runnable restorePolling = pollFaster();
+        try {
+            return Eventually.look(
+                            timeout,
+                            () -> observation().filter(seen -> seen.at().isAfter(now)),
+                            Optional::isPresent)
+                    .last()
+                    .flatMap(seen -> seen);
+        } finally {
+            restorePolling.run();
+        }
     }
 
     /** Polls the servers more often, until the caller runs the returned action. */

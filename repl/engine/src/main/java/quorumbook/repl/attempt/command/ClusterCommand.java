@@ -1,12 +1,10 @@
 package quorumbook.repl.attempt.command;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.Attempt;
-import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.Cluster;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.Observation;
@@ -18,7 +16,7 @@ import quorumbook.repl.page.Span;
 /** Implements {@code /cluster}, which shows the state of each server, the sessions and their watches, and each replica. */
 final class ClusterCommand implements CommandHandler<AttemptSession> {
     private static final String WATCH = "--watch";
-    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
 
     @Override
     public List<String> choices(AttemptSession session, CommandArguments before) {
@@ -31,7 +29,8 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
     @Override
     public Reply run(AttemptSession session, CommandArguments arguments) throws Exception {
         Attempt attempt = session.attempt();
-        Optional<Observation> observation = observeNow(session);
+        // In a script or in pasted lines, the latest poll may be older than the previous input, such as /kill.
+        Optional<Observation> observation = session.observeNow(POLL_TIMEOUT).or(session::observation);
         if (observation.isEmpty()) {
             return Reply.refused("The state of the servers has not been read yet. Try again in a second.");
         }
@@ -58,24 +57,6 @@ final class ClusterCommand implements CommandHandler<AttemptSession> {
                 cluster.spec().describe(), Texts.of(cluster.runtime())));
         return Reply.done(page(attempt, observation.get())
                 .then(Page.builder().gap().line(clusterDescription).build()));
-    }
-
-    /**
-     * Waits for a new poll. In a script or in pasted lines, the latest poll may be older than the previous input, such as {@code /kill}.
-     * Returns the latest poll if no new one arrives in time.
-     */
-    private static Optional<Observation> observeNow(AttemptSession session) throws InterruptedException {
-        Instant now = Instant.now();
-        Runnable restorePolling = session.pollFaster();
-        try {
-            Eventually.holds(
-                    POLL_TIMEOUT,
-                    () -> session.observation().stream()
-                            .allMatch(seen -> seen.at().isAfter(now)));
-            return session.observation();
-        } finally {
-            restorePolling.run();
-        }
     }
 
     private static Page replicas(AttemptSession session, String topic) throws Exception {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import quorumbook.labs.Bench;
@@ -56,13 +55,7 @@ final class RunSampler {
 
     /** Takes a sample of the servers and partitions. Waits for an observation of the servers that is newer than this call. */
     void sample() throws InterruptedException {
-        Instant now = Instant.now();
-        Observation observation = Eventually.look(
-                        TIMEOUT,
-                        () -> session.observation().filter(seen -> seen.at().isAfter(now)),
-                        Optional::isPresent)
-                .last()
-                .flatMap(seen -> seen)
+        Observation observation = session.observeNow(TIMEOUT)
                 .orElseThrow(() -> new ClusterException("The servers could not be observed."));
         samples.add(new Event.Observed(observation.at(), observation));
         for (PartitionProbe partition : partitions) {
