@@ -138,6 +138,11 @@ public final class CommandLineTools {
         }
     }
 
+    /** The jars of Kafka's server, which include its tools. */
+    public List<Path> kafkaJars() {
+        return kafka.classPath();
+    }
+
     /** See {@link Pipes#setListener}. */
     public void setListener(Consumer<String> listener) {
         pipes.setListener(listener);

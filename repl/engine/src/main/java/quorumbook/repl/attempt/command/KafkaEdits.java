@@ -10,7 +10,6 @@ import quorumbook.labs.cluster.ClusterSpec;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.observe.ControllerQuorum;
-import quorumbook.lessons.Nearest;
 import quorumbook.repl.attempt.AttemptSession;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.Span;
@@ -33,15 +32,17 @@ final class KafkaEdits {
     /** @throws IllegalArgumentException if an edit would have no effect; the message is for the learner */
     KafkaEdits(AttemptSession session, NodeId node, List<ConfigEdit> edits) throws InterruptedException {
         ClusterSpec cluster = session.lab().cluster();
-        // An exercise lists its keys, and its brokers may be unreachable on purpose.
+        // An exercise lists its keys.
+        if (!session.hasExercise()) {
+            KafkaKeys keys = KafkaKeys.read(session.interpreters().tools().kafkaJars());
+            edits.stream().filter(edit -> edit.value().isPresent()).forEach(edit -> keys.require(edit.key()));
+        }
+        // An exercise's brokers may be unreachable on purpose.
         boolean asksBroker = !session.hasExercise()
                 || edits.stream().anyMatch(edit -> edit.key().equals(MIN_ISR));
         known = asksBroker ? ReportedSettings.read(session, node) : Optional.empty();
         for (ConfigEdit edit : edits) {
             String key = edit.key();
-            if (edit.value().isPresent()) {
-                known.ifPresent(settings -> requireKnown(key, settings.keys()));
-            }
             if (key.equals(MIN_ISR)
                     || known.flatMap(settings -> settings.clusterWide(key)).isPresent()) {
                 ReportedSettings settings = known.orElseThrow(() -> new IllegalArgumentException(Message.of(
@@ -58,20 +59,6 @@ final class KafkaEdits {
             } else {
                 add(node, edit);
             }
-        }
-    }
-
-    private static void requireKnown(String key, List<String> keys) {
-        if (!keys.contains(key) && !key.startsWith("listener.name.")) {
-            List<String> nearest = Nearest.of(key, keys);
-            throw new IllegalArgumentException(
-                    nearest.isEmpty()
-                            ? Message.of(
-                                    "Kafka's servers have no setting {0}, so nothing was changed. kafka-configs changes those of a topic.",
-                                    key)
-                            : Message.of(
-                                    "Kafka's servers have no setting {0}, so nothing was changed. Did you mean {1}?",
-                                    key, String.join(", ", nearest)));
         }
     }
 

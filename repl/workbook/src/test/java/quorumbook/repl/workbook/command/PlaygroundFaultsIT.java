@@ -78,12 +78,21 @@ class PlaygroundFaultsIT extends AtThePrompt {
     }
 
     @Test
-    void aMisspelledSettingIsRefusedBeforeAPollHasSeenWhichBrokerRuns() {
+    void aSettingOfTheClusterIsChangedBeforeAPollHasSeenWhichBrokerRuns() {
         run("/play kafka --brokers 2\n/await\n/pause kafka2\n/await");
 
         run("/pause kafka1\n/resume kafka2");
 
-        assertThat(refusal("/config kafka1 min.insync.replica=2")).contains("Did you mean min.insync.replicas");
+        assertThat(run("/config kafka1 min.insync.replicas=2")).contains("it is 2 from now on");
+    }
+
+    @Test
+    void aMisspelledSettingIsRefusedWhileNoBrokerRuns() {
+        run("/play kafka\n/kill kafka1");
+
+        assertThat(refusal("/config kafka1 num.io.thread=2")).contains("Did you mean num.io.threads");
+        assertThat(run("/config kafka1 num.io.threads=3 super.users=User:admin"))
+                .contains("+ num.io.threads=3", "+ super.users=User:admin");
     }
 
     @Test

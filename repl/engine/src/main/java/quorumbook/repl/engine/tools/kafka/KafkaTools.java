@@ -126,6 +126,10 @@ public final class KafkaTools implements AutoCloseable {
         return new KafkaTools(() -> spec.get().withOptions(jvmOptions), jvmCache, output);
     }
 
+    public List<Path> classPath() {
+        return spec.get().classPath();
+    }
+
     /** The tools' JVM, once a tool has started it. */
     Optional<ChildJvm> jvm() {
         return jvm.map(ToolsJvm::jvm);
