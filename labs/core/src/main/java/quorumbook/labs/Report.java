@@ -10,6 +10,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.io.Unexpected;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.text.Texts;
 
 /** The result of one trial: a verdict for each declared check, in their order, and the history that they are based on. */
@@ -73,7 +74,7 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
     private static Verdict judge(Check check, History history, Map<String, Judged> judgedById) {
         if (check.needs().isPresent()) {
             Judged needed = judgedById.get(check.needs().get());
-            if (needed == null || !(needed.verdict() instanceof Verdict.Pass)) {
+            if (needed == null || !holdsForTidyData(needed.verdict(), history)) {
                 return new Verdict.Skipped(Texts.of(
                         "the check \"{0}\" must pass first",
                         needed == null ? check.needs().get() : needed.check().claim()));
@@ -85,6 +86,11 @@ public record Report(LabId lab, long seed, List<Judged> judged, History history)
             return Verdict.unknown(
                     Texts.of("the judge of '{0}' stumbled: {1}", check.id(), e), Unexpected.loggedForResult(e));
         }
+    }
+
+    private static boolean holdsForTidyData(Verdict verdict, History history) {
+        return verdict instanceof Verdict.Pass
+                || (verdict instanceof Verdict.Fail fail && Traits.explain(history, fail.events()));
     }
 
     /** A check and its verdict. */

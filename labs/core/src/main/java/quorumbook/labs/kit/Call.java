@@ -14,8 +14,10 @@ public record Call(String method, String java) {
     /** A call that only starts the worker's JVM and opens its clients. */
     public static final Call NOTHING = new Call(Invocation.NOTHING.method(), Invocation.NOTHING.java());
 
+    private static final int MAX_ENTRIES_OF_MAP_OF = 10;
+
     /**
-     * A call of the learner's method. Arguments may be strings, numbers, booleans, other calls, and maps with up to ten entries of such
+     * A call of the learner's method. Arguments may be strings, numbers, booleans, other calls, and maps of such
      * values. Any other object is passed as its text.
      */
     public static Call of(String method, Object... arguments) {
@@ -42,9 +44,17 @@ public record Call(String method, String java) {
         if (value instanceof Call nested) {
             return nested.java();
         }
+        if (value instanceof Map<?, ?> map && map.size() > MAX_ENTRIES_OF_MAP_OF) {
+            return "java.util.Map.ofEntries"
+                    + literals(map.entrySet().stream()
+                            .map(entry -> of("java.util.Map.entry", entry.getKey(), entry.getValue())));
+        }
         if (value instanceof Map<?, ?> map) {
             return "java.util.Map.of"
                     + literals(map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())));
+        }
+        if (value instanceof Long number && number != number.intValue()) {
+            return number + "L";
         }
         if (value instanceof Number || value instanceof Boolean) {
             return value.toString();

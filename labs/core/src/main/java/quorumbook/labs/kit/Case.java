@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -64,6 +65,11 @@ public final class Case extends Trial {
 
     CaseRuntime runtime() {
         return runtime;
+    }
+
+    /** The inputs for the program. A scenario that uses them also runs with the traits of real data. */
+    public OrdinaryData data() {
+        return new OrdinaryData(this, Set.of(), "");
     }
 
     /**

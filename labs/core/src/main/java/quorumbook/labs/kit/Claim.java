@@ -91,6 +91,14 @@ public final class Claim {
         return Search.ofWalks(this, phase, scenario);
     }
 
+    /**
+     * A search for scenarios that exist only to give the program {@link OrdinaryData}. List it last. Its failure costs this claim alone,
+     * and recordings from before it was added stay valid.
+     */
+    public Search holdsForOrdinaryData(String phase, Search.Scenario... scenarios) {
+        return Search.ofOrdinaryData(this, phase, scenarios);
+    }
+
     public String id() {
         return id;
     }

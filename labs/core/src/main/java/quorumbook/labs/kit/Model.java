@@ -3,6 +3,7 @@ package quorumbook.labs.kit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.zookeeper.CreateMode;
@@ -16,6 +17,9 @@ import org.apache.zookeeper.ZooDefs;
  */
 public final class Model {
     private static final List<String> WALK_VALUES = List.of("x", "y", "z");
+
+    /** {@link OrdinaryData#names} begins with those that are prefixes of each other, or differ in case. */
+    private static final int SIMILAR_NAMES = 4;
 
     private final Trial trial;
     private final String root;
@@ -81,6 +85,36 @@ public final class Model {
         transaction
                 .create(path(name), value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
                 .commit();
+    }
+
+    /** Creates a child for each of the data's entries. */
+    public void fill(OrdinaryData data) throws KeeperException, InterruptedException {
+        for (Map.Entry<String, String> entry : data.entries().entrySet()) {
+            put(entry.getKey(), entry.getValue());
+        }
+        data.raiseVersion(path(data.names().get(0)));
+    }
+
+    /** After {@link #fill}: sets one child to each of the data's values, and deletes similar names. Runs the check after each change. */
+    public void change(OrdinaryData data, Trial.Action check) throws Exception {
+        List<String> names = data.names();
+        for (String value : data.values()) {
+            put(names.get(0), value);
+            check.run();
+        }
+        for (String name : names.subList(0, Math.min(SIMILAR_NAMES, names.size()))) {
+            remove(name);
+            check.run();
+        }
+        put(names.get(0), data.values().get(0));
+        check.run();
+    }
+
+    /** Creates a znode without data, as the shell's {@code create} does. {@code getData} returns null, and the contents have "". */
+    public synchronized void createWithoutData(String name) throws KeeperException, InterruptedException {
+        contents.put(name, "");
+        trial.describe("another client creates {0} without data", name);
+        trial.bench().zooKeeper().create(path(name), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
     /** Lets the random walk create, set and delete these znodes. The walk uses only three values, so that earlier states recur. */

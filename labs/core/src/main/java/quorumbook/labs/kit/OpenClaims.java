@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import quorumbook.labs.Report;
 import quorumbook.labs.Verdict;
-import quorumbook.labs.search.run.Strategy;
 
 /**
  * The claims that are still undecided in a scoring run, the grader's extra run after a failed trial that awards partial points.
@@ -15,9 +14,11 @@ final class OpenClaims {
     private final PartialCredit credit;
     private final Set<String> undecidedClaims = ConcurrentHashMap.newKeySet();
     private final Set<String> failedClaims;
+    private final Report report;
 
     OpenClaims(Trial trial, PartialCredit credit, Report report, List<Search> searches) {
         this.credit = credit;
+        this.report = report;
         this.failedClaims = trial.failedClaims;
         credit.basicWorkClaims.forEach(basic -> undecidedClaims.add(basic.id()));
         for (Report.Judged each : report.judged()) {
@@ -33,8 +34,7 @@ final class OpenClaims {
         // Reopen a claim that passed only because an earlier failure kept its addedLater() search from running.
         Evidence evidence = Evidence.of(report.history());
         searches.stream()
-                .filter(search -> search.spec.strategy() instanceof Strategy.Systematic)
-                .filter(search -> search.mayBeAbsent && !Phases.hasBegun(evidence, search.phase()))
+                .filter(search -> search.role == Search.Role.ADDED_LATER && !Phases.hasBegun(evidence, search.phase()))
                 .flatMap(Search::claims)
                 .map(Claim::id)
                 .filter(claim -> !failedClaims.contains(claim))
@@ -49,7 +49,12 @@ final class OpenClaims {
     /** Whether the claim is undecided, and would earn points if it held. */
     boolean isWorthTrying(String claim) {
         return isOpen(claim)
-                && credit.conditionsOf(claim).stream().noneMatch(each -> failedClaims.containsAll(each.anyOf()));
+                && credit.conditionsOf(claim).stream()
+                        .noneMatch(each -> each.anyOf().stream().allMatch(this::failsOnTidyData));
+    }
+
+    private boolean failsOnTidyData(String claim) {
+        return failedClaims.contains(claim) && !ScoringVerdicts.failsOnlyOnOrdinaryData(report, claim);
     }
 
     void fail(String claim) {

@@ -12,6 +12,7 @@ import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.worker.Timeouts;
 
 /** Finds a phase (a named section) in a trial's history, and judges the failures that any phase can have, such as a timeout. */
@@ -104,17 +105,18 @@ final class Phases {
                         .reduce((earlier, later) -> later),
                 "the phase \"{0}\" did not finish",
                 name);
+        String situation = Traits.describe(phase.history()).orElse(name);
         if (last instanceof Event.Violated violation) {
-            return phase.expected("when {0}, {1}", name, shortened(violation.expected()))
+            return phase.expected("when {0}, {1}", situation, shortened(violation.expected()))
                     .at(violation)
                     .actual("{0}", shortened(violation.actual()));
         }
         if (last instanceof Event.Awaited wait) {
-            return phase.expected(template(wait), name, Message.of(wait.subject()), wait.worker(), wait.expected())
+            return phase.expected(template(wait), situation, Message.of(wait.subject()), wait.worker(), wait.expected())
                     .at(wait)
                     .actual("{0}", wait.actual());
         }
-        return whyTheCallEnded(phase, name, (Event.Called) last);
+        return whyTheCallEnded(phase, situation, (Event.Called) last);
     }
 
     /** The message template for a failed wait. For a call that should return, it omits an unnumbered worker, which is the only one. */

@@ -104,14 +104,16 @@ final class ProgramChecks {
      * trial begins every search unless an earlier search has failed.
      */
     private static Judge judge(Claim claim, List<Search> searches) {
-        if (searches.stream()
-                .noneMatch(search -> !search.mayBeAbsent && search.claims().anyMatch(claim::equals))) {
+        if (claim.judge().isEmpty()
+                && searches.stream()
+                        .noneMatch(search ->
+                                !search.mayBeAbsent() && search.claims().anyMatch(claim::equals))) {
             return judgeByAll(claim, searches);
         }
         return evidence -> judgeByAll(
                         claim,
                         searches.stream()
-                                .filter(search -> !search.mayBeAbsent || Phases.hasBegun(evidence, search.phase()))
+                                .filter(search -> !search.mayBeAbsent() || Phases.hasBegun(evidence, search.phase()))
                                 .toList())
                 .judge(evidence);
     }

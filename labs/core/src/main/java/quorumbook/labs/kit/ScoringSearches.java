@@ -20,12 +20,11 @@ import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.search.run.CaseTally;
 import quorumbook.labs.search.run.RunMode;
 import quorumbook.labs.search.run.SearchRunner;
-import quorumbook.labs.search.run.Strategy;
 
 /**
  * After a failed trial, runs the searches of the undecided claims in rounds, to award partial points. A round ends with its first confirmed
- * failure, which fails one claim, and the next round continues in new JVMs. Random walks are left out: they mix the faults of all claims,
- * so they would find the same mistake again.
+ * failure, which fails one claim, and the next round continues in new JVMs. Random walks and ordinary data are left out: they mix the rules
+ * of all claims, so they would find the same mistake again.
  */
 final class ScoringSearches {
     /** Half of the time that a grader allows for starting the servers and checking. */
@@ -52,7 +51,7 @@ final class ScoringSearches {
     void run(PartialCredit credit, List<Search> exerciseSearches) throws Exception {
         searches.addAll(credit.searches);
         for (Search search : exerciseSearches) {
-            if (search.spec.strategy() instanceof Strategy.Systematic) {
+            if (search.role != Search.Role.UNSCORED) {
                 searches.add(search);
             }
             if (Checks.completes(search.phase()).verdict(trialEvidence) instanceof Verdict.Pass) {

@@ -12,7 +12,7 @@ import quorumbook.labs.search.run.Strategy;
  *
  * <ol>
  *   <li>Each scenario, undisturbed. The proxy records the program's requests.
- *   <li>Each {@link Disturbance} at each of these requests.
+ *   <li>Each {@link Disturbance} at each of these requests, and each scenario that uses {@link OrdinaryData} with all its traits.
  *   <li>A second disturbance at each request that only the first one caused.
  *   <li>A {@linkplain Disturbance#repeated repeated} disturbance several times in a row.
  * </ol>
@@ -58,7 +58,16 @@ public final class Search {
     final List<Scenario> scenarios;
     final Claim claim;
     final List<Claim> alsoTested;
-    final boolean mayBeAbsent;
+    final Role role;
+
+    /** What a search adds to the others of its exercise. */
+    enum Role {
+        REQUIRED,
+        /** Stored histories may lack it. */
+        ADDED_LATER,
+        /** Like {@link #ADDED_LATER}. It can find the mistakes of other claims again, so a scoring run leaves it out. */
+        UNSCORED
+    }
 
     /** Sets up fresh state, declares the disturbances, calls the program, and checks what must hold. Many cases run it in parallel. */
     @FunctionalInterface
@@ -67,23 +76,28 @@ public final class Search {
     }
 
     private Search(
-            SearchSpec spec, List<Scenario> scenarios, Claim claim, List<Claim> alsoTested, boolean mayBeAbsent) {
+            SearchSpec spec, List<Scenario> scenarios, Claim claim, List<Claim> alsoTested, Role role) {
         this.spec = spec;
         this.scenarios = scenarios;
         this.claim = claim;
         this.alsoTested = alsoTested;
-        this.mayBeAbsent = mayBeAbsent;
+        this.role = role;
         requirePositive(scenarios.size());
     }
 
     static Search systematic(Claim claim, String phase, Scenario... scenarios) {
         SearchSpec spec = new SearchSpec(phase, new Strategy.Systematic(scenarios.length, DEFAULT_BUDGET));
-        return new Search(spec, List.of(scenarios), claim, List.of(), false);
+        return new Search(spec, List.of(scenarios), claim, List.of(), Role.REQUIRED);
+    }
+
+    static Search ofOrdinaryData(Claim claim, String phase, Scenario... scenarios) {
+        SearchSpec spec = systematic(claim, phase, scenarios).spec;
+        return new Search(spec, List.of(scenarios), claim, List.of(), Role.UNSCORED);
     }
 
     static Search ofWalks(Claim claim, String phase, Walk.Scenario scenario) {
         SearchSpec spec = new SearchSpec(phase, new Strategy.Walks(DEFAULT_WALKS, List.of()));
-        return new Search(spec, List.of(Walk.asCase(scenario)), claim, List.of(), true);
+        return new Search(spec, List.of(Walk.asCase(scenario)), claim, List.of(), Role.UNSCORED);
     }
 
     /** Also runs the random walks with these numbers, such as a failing walk that {@code prove --walks} has found. */
@@ -102,13 +116,13 @@ public final class Search {
      * judged by their other searches, so those histories keep their verdicts. Walks always behave like this.
      */
     public Search addedLater() {
-        return new Search(spec, scenarios, claim, alsoTested, true);
+        return new Search(spec, scenarios, claim, alsoTested, mayBeAbsent() ? role : Role.ADDED_LATER);
     }
 
     /** Declares further claims that the scenarios can {@link Case#charge(Claim, Trial.Action) fail}. They need this search to pass. */
     public Search alsoTests(Claim... others) {
         List<Claim> all = Stream.concat(alsoTested.stream(), Stream.of(others)).toList();
-        return new Search(spec, scenarios, claim, all, mayBeAbsent);
+        return new Search(spec, scenarios, claim, all, role);
     }
 
     /**
@@ -143,6 +157,10 @@ public final class Search {
         return with(spec.asIndependent());
     }
 
+    boolean mayBeAbsent() {
+        return role != Role.REQUIRED;
+    }
+
     String phase() {
         return spec.phase();
     }
@@ -159,11 +177,11 @@ public final class Search {
         List<Scenario> blamingScenarios = scenarios.stream()
                 .<Scenario>map(scenario -> run -> run.charge(claim, () -> scenario.run(run)))
                 .toList();
-        return new Search(spec, blamingScenarios, claim, alsoTested, mayBeAbsent);
+        return new Search(spec, blamingScenarios, claim, alsoTested, role);
     }
 
     private Search with(SearchSpec other) {
-        return new Search(other, scenarios, claim, alsoTested, mayBeAbsent);
+        return new Search(other, scenarios, claim, alsoTested, role);
     }
 
     private int requirePositive(int count) {

@@ -8,6 +8,7 @@ import quorumbook.labs.Report;
 import quorumbook.labs.RunnerContext;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Event.CaseOutcome;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.search.run.SearchLog;
 import quorumbook.labs.search.run.SearchRunner;
@@ -75,7 +76,7 @@ final class SearchHistory implements SearchLog {
     public void casePassed(CaseResult result, CaseOutcome outcome) {
         result.notes().forEach(trial::record);
         finishedCases.add(new Event.SearchedCase(result.trace().plan().id(), outcome));
-        if (result.trace().plan().isUndisturbed()) {
+        if (result.trace().plan().isUndisturbed() && result.trace().plan().isTidy()) {
             undisturbedRequests += result.requests();
         }
     }
@@ -126,6 +127,7 @@ final class SearchHistory implements SearchLog {
             Event event = events.get(index);
             if (index < MAX_EVENTS / 2
                     || index >= events.size() - MAX_EVENTS / 2
+                    || Traits.NOTE.matches(event)
                     || event instanceof Event.Intervened
                     || event instanceof Event.Inflicted) {
                 keptEvents.add(event);

@@ -104,17 +104,28 @@ public final class Topics {
     /** Like {@link #append(Bench, String, int, List)}, but computes each key from its value. By default, the key equals the value. */
     public static void append(Bench bench, String topic, int partitions, List<String> values, UnaryOperator<String> key)
             throws ExecutionException, InterruptedException {
+        List<ProducerRecord<String, String>> records = new ArrayList<>();
+        for (String value : values) {
+            records.add(new ProducerRecord<>(topic, records.size() % partitions, key.apply(value), value));
+        }
+        send(bench, records);
+    }
+
+    /** Writes the records as {@link #append} does, and returns where each was stored. */
+    public static List<RecordMetadata> send(Bench bench, List<ProducerRecord<String, String>> records)
+            throws ExecutionException, InterruptedException {
         var producer = producer(bench, Map.of("linger.ms", 10_000));
         try {
             List<Future<RecordMetadata>> sends = new ArrayList<>();
-            for (String value : values) {
-                sends.add(
-                        producer.send(new ProducerRecord<>(topic, sends.size() % partitions, key.apply(value), value)));
+            for (ProducerRecord<String, String> record : records) {
+                sends.add(producer.send(record));
             }
             producer.flush();
+            List<RecordMetadata> stored = new ArrayList<>();
             for (Future<RecordMetadata> send : sends) {
-                send.get();
+                stored.add(send.get());
             }
+            return stored;
         } finally {
             producer.close(Duration.ZERO);
         }

@@ -83,7 +83,9 @@ final class TrialSearches implements AutoCloseable {
     /** Runs searches for partial points after a failed trial. This records nothing, and a failure does not end the trial. */
     Optional<SearchRunner.Failure> runForPoints(List<Search> searches, SearchLog log, CaseFilter filter)
             throws Exception {
-        List<SearchSpec> specs = searches.stream().map(search -> search.spec).toList();
+        List<SearchSpec> specs = searches.stream()
+                .map(search -> search.spec.withStrategy(search.spec.strategy().withTidyDataOnly()))
+                .toList();
         return new SearchRunner(specs, new CaseThreads(searches, filter), log, SearchListener.NONE, false)
                 .run(trial.bench().given().seed(), search -> false);
     }

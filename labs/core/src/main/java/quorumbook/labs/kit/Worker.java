@@ -8,6 +8,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import quorumbook.labs.Patience;
 import quorumbook.labs.cluster.NodeId;
 import quorumbook.labs.fault.ClientLink;
@@ -42,6 +44,8 @@ public final class Worker implements AutoCloseable {
 
     /** How the call ended, for {@link Failure#withCallEnd}. */
     public static final Note<String> ENDED = TrialNotes.CALL_END;
+
+    private static final Pattern TEXT_IN_BRACKETS = Pattern.compile("‹(.*?)›", Pattern.DOTALL);
 
     private final WorkerDriver driver;
     private final WorkerProxy proxy;
@@ -138,6 +142,23 @@ public final class Worker implements AutoCloseable {
     /** Returns the result as text. If the call throws, ends its JVM or exceeds {@link #CALL_TIMEOUT}, the trial ends and its phase fails. */
     public String call(Call next) throws NotRunnableException, InterruptedException {
         return start(next).awaitReturn();
+    }
+
+    /** Like {@link #call}, for a collection of texts that may be empty or contain separators. */
+    public List<String> callForTexts(Call next) throws NotRunnableException, InterruptedException {
+        String result = call(next.as("String.join(\" \", {0}.stream().map(text -> \"‹\" + text + \"›\").toList())"));
+        return TEXT_IN_BRACKETS.matcher(result).results().map(text -> text.group(1)).toList();
+    }
+
+    /** Like {@link #call}, for one text or {@code null}. Returns it {@linkplain OrdinaryData#quoted quoted}, so that the two differ. */
+    public String callForQuoted(Call next) throws NotRunnableException, InterruptedException {
+        List<String> texts = callForTexts(next.as("java.util.stream.Stream.ofNullable({0}).toList()"));
+        return OrdinaryData.quoted(texts.isEmpty() ? null : texts.get(0));
+    }
+
+    /** Like {@link #expect}, for a text that may be empty or {@code null}. */
+    public void expectText(Call next, @Nullable String expected) throws NotRunnableException, InterruptedException {
+        expectThat(next.method() + "(…)", OrdinaryData.quoted(expected), callForQuoted(next));
     }
 
     /** Waits for the call that {@link #start} began, and returns its result. It fails in the same ways as {@link #call}. */

@@ -2,10 +2,20 @@ package quorumbook.labs.search;
 
 import java.util.List;
 
-/** The points at which a fault could be injected, in the order in which one case passed them. */
-public record Trace(Plan plan, List<Visit> visits) {
+/**
+ * What other cases can be planned from one case.
+ *
+ * @param visits the points at which a fault could be injected, in the order in which the case passed them
+ * @param traits the {@link Traits} that the scenario's data could have
+ */
+public record Trace(Plan plan, List<Visit> visits, List<String> traits) {
     public Trace {
         visits = List.copyOf(visits);
+        traits = List.copyOf(traits);
+    }
+
+    public Trace(Plan plan, List<Visit> visits) {
+        this(plan, visits, List.of());
     }
 
     /** The points passed while recovering from the first fault: all later points, except the suffix shared with the fault-free run. */

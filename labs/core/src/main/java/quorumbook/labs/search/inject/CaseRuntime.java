@@ -2,9 +2,12 @@ package quorumbook.labs.search.inject;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import quorumbook.labs.Bench;
@@ -18,6 +21,7 @@ import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Trace;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.search.run.CaseResult;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
@@ -42,6 +46,7 @@ public final class CaseRuntime {
     private final CaseContext context;
     private final CaseJvms.Placement placement;
     private final Map<String, CaseTraffic> traffic = new ConcurrentHashMap<>();
+    private final Set<String> possibleTraits = new CopyOnWriteArraySet<>();
     private volatile RequestGate gate = RequestGate.OPEN;
     private Supplier<Trace> trace;
 
@@ -68,9 +73,10 @@ public final class CaseRuntime {
             end.error(e);
         }
         int requests = bench.history().all(Event.Requested.class).size();
+        Trace taken = trace.get();
         CaseResult result = end.finish(
                 bench.begun(),
-                trace.get(),
+                new Trace(taken.plan(), taken.visits(), List.copyOf(possibleTraits)),
                 injector.hasAppliedAllInjections(),
                 context.output(),
                 context.data(),
@@ -104,6 +110,15 @@ public final class CaseRuntime {
 
     Plan plan() {
         return setting.plan();
+    }
+
+    /** Whether the plan gives the data this trait, which its template identifies. If so, the history describes it. */
+    public boolean hasTrait(String template, Object... arguments) {
+        boolean isPlanned = plan().traits().contains(template);
+        if (possibleTraits.add(template) && isPlanned) {
+            context.record(at -> Traits.NOTE.event(at, Texts.of(template, arguments)));
+        }
+        return isPlanned;
     }
 
     /** Turns this case into a random walk (a random sequence of actions). Call it before the case has a worker. */

@@ -14,6 +14,7 @@ import quorumbook.labs.history.Event.CaseOutcome;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.search.FailedCase;
 import quorumbook.labs.search.Plan;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.search.WalkPlan;
 import quorumbook.labs.search.WalkShrinker;
 import quorumbook.labs.search.run.CaseQueue.Task;
@@ -143,13 +144,9 @@ public final class SearchRunner {
     /** Reruns a failed case alone, shrunk if possible. If that does not fail, perhaps due to timing, the whole case is rerun. */
     private CaseResult confirm(Task task, CaseResult first, RunMode shrinking) throws Exception {
         Duration deadline = executor.now().plus(SHRINKING_LIMIT);
-        WalkShrinker.Runner runner = candidates -> failingLike(first, task.search(), candidates, shrinking, deadline);
-        Strategy strategy = searches.get(task.search()).strategy();
-        Optional<Plan> shrunk =
-                first.failure().isPresent() ? strategy.shrink(first.trace().plan(), runner) : Optional.empty();
-        if (shrunk.isPresent()) {
-            LOG.info("The failing walk was shrunk to {}.", shrunk.get());
-            CaseResult result = runAlone(task.search(), shrunk.get()).result().get();
+        for (Plan shrunk : shrink(task.search(), first, shrinking, deadline)) {
+            LOG.info("The failing case was shrunk to {}.", shrunk);
+            CaseResult result = runAlone(task.search(), shrunk).result().get();
             if (result.failure().isPresent()) {
                 return result;
             }
@@ -157,14 +154,51 @@ public final class SearchRunner {
         return runAlone(task.search(), task.plan()).result().get();
     }
 
+    /** Smaller plans that probably fail too: a walk with fewer steps, or data with fewer traits. */
+    private List<Plan> shrink(int search, CaseResult first, RunMode mode, Duration deadline) throws Exception {
+        Plan failed = first.trace().plan();
+        if (first.failure().isEmpty()) {
+            return List.of();
+        }
+        if (failed.walk().isPresent()) {
+            return List.of(Plan.of(WalkShrinker.shrink(
+                    failed.walk().get(), candidates -> failingLike(first, search, candidates, mode, deadline))));
+        }
+        // The shortest timeouts would blame a large input for being slow.
+        return Traits.shrink(failed, candidates -> notPassing(search, candidates, RunMode.SHORT_TIMEOUTS, deadline));
+    }
+
     private List<WalkPlan> failingLike(
             CaseResult original, int search, List<WalkPlan> candidates, RunMode mode, Duration deadline)
             throws InterruptedException {
+        return runUntil(deadline, search, candidates.stream().map(Plan::of).toList(), mode).stream()
+                .filter(result -> result.symptom().equals(original.symptom()))
+                .map(result -> result.trace().plan().walk().orElseThrow())
+                .toList();
+    }
+
+    private List<Plan> notPassing(int search, List<Plan> candidates, RunMode mode, Duration deadline)
+            throws InterruptedException {
+        List<Plan> failed = new ArrayList<>();
+        List<Plan> unfinished = new ArrayList<>(candidates);
+        for (CaseResult result : runUntil(deadline, search, candidates, mode)) {
+            unfinished.remove(result.trace().plan());
+            if (result.failure().isPresent()) {
+                failed.add(result.trace().plan());
+            }
+        }
+        failed.addAll(unfinished);
+        return failed;
+    }
+
+    /** The results of the cases that finish in time, in the order of their plans. */
+    private List<CaseResult> runUntil(Duration deadline, int search, List<Plan> plans, RunMode mode)
+            throws InterruptedException {
         List<CaseRun> runs = new ArrayList<>();
         try (RunningCases cases = new RunningCases(executor)) {
-            for (WalkPlan candidate : candidates) {
+            for (Plan plan : plans) {
                 if (cases.awaitFewerThan(searches.get(search).parallelism(), deadline)) {
-                    runs.add(cases.start(search, Plan.of(candidate), executor.reserveNumbers(1), mode));
+                    runs.add(cases.start(search, plan, executor.reserveNumbers(1), mode));
                 }
             }
             cases.awaitFewerThan(1, deadline);
@@ -172,8 +206,6 @@ public final class SearchRunner {
         return runs.stream()
                 .filter(CaseRun::hasFinished)
                 .map(run -> run.result().join())
-                .filter(result -> result.symptom().equals(original.symptom()))
-                .map(result -> result.trace().plan().walk().orElseThrow())
                 .toList();
     }
 

@@ -1,14 +1,14 @@
 package quorumbook.labs.search.run;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Planner;
 import quorumbook.labs.search.Trace;
+import quorumbook.labs.search.Traits;
 import quorumbook.labs.search.WalkPlan;
-import quorumbook.labs.search.WalkShrinker;
 
 /** Chooses the cases of a fault search, in batches called waves. The choice never depends on the order in which cases finish. */
 public sealed interface Strategy {
@@ -27,30 +27,50 @@ public sealed interface Strategy {
         return this;
     }
 
-    /** Returns a smaller plan to rerun in place of the failed plan; empty if this strategy cannot shrink plans. */
-    default Optional<Plan> shrink(Plan failed, WalkShrinker.Runner runner) throws Exception {
-        return Optional.empty();
+    default Strategy withTidyDataOnly() {
+        return this;
     }
 
-    /** Runs each scenario without faults, then with one fault, then with several. So the first failing case needs no shrinking. */
-    record Systematic(int scenarios, int disturbedCases) implements Strategy {
+    /**
+     * Runs each scenario without faults, then with one fault, then with several. So the first failing case has no fault that it does not
+     * need. A scenario whose data can have {@link Traits} also runs once with all of them, and without faults.
+     */
+    record Systematic(int scenarios, int disturbedCases, boolean variesData) implements Strategy {
         /** Far more than a trial can run. An author may write Integer.MAX_VALUE for a budget without a limit. */
         private static final int MAX_CASES = 1_000_000;
+
+        public Systematic(int scenarios, int disturbedCases) {
+            this(scenarios, disturbedCases, true);
+        }
 
         @Override
         public List<Plan> nextWave(List<List<Trace>> earlier, long seed) {
             return switch (earlier.size()) {
                 case 0 ->
                     IntStream.range(0, scenarios).mapToObj(Plan::undisturbed).toList();
-                case 1 -> new Planner(earlier.get(0), disturbedCases, seed).singles();
-                case 2 -> new Planner(earlier.get(0), disturbedCases, seed).followUps(earlier.get(1));
+                case 1 -> singlesAndOrdinaryData(earlier.get(0), seed);
+                case 2 ->
+                    new Planner(earlier.get(0), disturbedCases, seed)
+                            .followUps(earlier.get(1).stream()
+                                    .filter(trace -> trace.plan().isTidy())
+                                    .toList());
                 default -> List.of();
             };
         }
 
+        private List<Plan> singlesAndOrdinaryData(List<Trace> undisturbed, long seed) {
+            List<Plan> plans = new ArrayList<>(new Planner(undisturbed, disturbedCases, seed).singles());
+            for (Trace trace : undisturbed) {
+                if (variesData && !trace.traits().isEmpty()) {
+                    plans.add(trace.plan().withTraits(trace.traits()));
+                }
+            }
+            return plans;
+        }
+
         @Override
         public int caseNumbers() {
-            return scenarios + Math.min(disturbedCases, MAX_CASES);
+            return 2 * scenarios + Math.min(disturbedCases, MAX_CASES);
         }
 
         @Override
@@ -60,7 +80,12 @@ public sealed interface Strategy {
 
         @Override
         public Strategy withBudget(int cases) {
-            return new Systematic(scenarios, cases);
+            return new Systematic(scenarios, cases, variesData);
+        }
+
+        @Override
+        public Strategy withTidyDataOnly() {
+            return new Systematic(scenarios, disturbedCases, false);
         }
     }
 
@@ -96,11 +121,6 @@ public sealed interface Strategy {
         @Override
         public Strategy withWalksUpTo(int number) {
             return withBudget(Math.max(count, number));
-        }
-
-        @Override
-        public Optional<Plan> shrink(Plan failed, WalkShrinker.Runner runner) throws Exception {
-            return Optional.of(Plan.of(WalkShrinker.shrink(failed.walk().orElseThrow(), runner)));
         }
     }
 }

@@ -1,0 +1,261 @@
+package quorumbook.labs.kit;
+
+import static quorumbook.labs.kit.OrdinaryData.quoted;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import quorumbook.labs.Patience;
+import quorumbook.labs.await.Eventually;
+import quorumbook.labs.cluster.ClusterException;
+import quorumbook.labs.history.Event;
+import quorumbook.labs.history.Sentence;
+
+/**
+ * A fresh topic that is filled with {@link OrdinaryData}. Partition 0 has nearly all records, so that a poll returns similar ones together,
+ * and each other partition has one. The last record's value is unique. Not thread-safe: only the scenario's thread uses it.
+ */
+public final class OrdinaryTopic {
+    /** The default of max.poll.records. */
+    private static final int POLL = 500;
+
+    /** The offsets then get a fourth digit. */
+    private static final int HIGH_OFFSET = 999;
+
+    /** A program that has read the topic more often than this makes no progress. */
+    private static final int MAX_READINGS = 3;
+
+    private final Case run;
+    private final OrdinaryData data;
+    private final String name;
+    private final int partitions;
+    private final List<Entry> records = new ArrayList<>();
+    private boolean lastWasInterrupted;
+
+    /** A record of the topic. */
+    public record Entry(
+            int partition, long offset, @Nullable String key, String value) {}
+
+    /** @param data {@link Case#data}, without the traits that the task rules out */
+    public OrdinaryTopic(Case run, OrdinaryData data, int partitions) throws Exception {
+        this.run = run;
+        this.data = data;
+        this.partitions = partitions;
+        this.name = Topics.fresh(run, "data", partitions);
+        List<ProducerRecord<String, String>> drawn = draw();
+        if (data.has(Trait.HIGH_OFFSETS, HIGH_OFFSET)) {
+            writeAndDeleteOldRecords();
+        }
+        if (data.has(Trait.OFFSET_GAP)) {
+            writeInTransaction(drawn.remove(0));
+        }
+        write(drawn);
+        records.sort(Comparator.comparingInt(Entry::partition).reversed());
+    }
+
+    private List<ProducerRecord<String, String>> draw() {
+        List<ProducerRecord<String, String>> drawn = new ArrayList<>();
+        drawn.add(record("ben", "rye"));
+        if (data.has(Trait.SAME_KEY, quoted("cy"))) {
+            drawn.addAll(List.of(record("cy", "milk"), record("cy", "soap")));
+        }
+        if (data.has(Trait.SAME_RECORD)) {
+            drawn.addAll(List.of(record("dee", "egg"), record("dee", "egg")));
+        }
+        if (data.has(Trait.NO_KEY)) {
+            drawn.addAll(List.of(record(null, "fig"), record(null, "nut")));
+        }
+        if (data.has(Trait.EMPTY_KEY)) {
+            drawn.add(record("", "ham"));
+        }
+        String key = "李 a=b,c:d;e|f/g";
+        if (data.has(Trait.KEY_WITH_SEPARATORS, quoted(key))) {
+            drawn.add(record(key, "pea"));
+        }
+        if (data.has(Trait.BACKLOG, POLL)) {
+            for (int index = 0; index < POLL + 3; index++) {
+                drawn.add(new ProducerRecord<>(name, 0, "b" + index, "order" + index));
+            }
+        }
+        for (String value : data.values()) {
+            drawn.add(new ProducerRecord<>(name, 0, "k" + drawn.size(), value));
+        }
+        int filled = partitions > 1 && data.has(Trait.EMPTY_PARTITION) ? partitions - 1 : partitions;
+        for (int partition = 1; partition < filled; partition++) {
+            drawn.add(new ProducerRecord<>(name, partition, "p" + partition, data.word("corn" + partition)));
+        }
+        return drawn;
+    }
+
+    private ProducerRecord<String, String> record(@Nullable String key, String stem) {
+        return new ProducerRecord<>(name, 0, key, data.word(stem));
+    }
+
+    private void writeAndDeleteOldRecords() throws Exception {
+        Topics.append(run.bench(), name, 1, Collections.nCopies(HIGH_OFFSET, ""));
+        RecordsToDelete old = RecordsToDelete.beforeOffset(HIGH_OFFSET);
+        run.bench()
+                .admin()
+                .deleteRecords(Map.of(new TopicPartition(name, 0), old))
+                .all()
+                .get();
+    }
+
+    /** The transaction's marker takes the next offset. The broker writes it only after the commit has returned. */
+    private void writeInTransaction(ProducerRecord<String, String> record) throws Exception {
+        try (KafkaProducer<String, String> producer =
+                Topics.producer(run.bench(), Map.of("transactional.id", name, "retry.backoff.ms", 20))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            Future<RecordMetadata> send = producer.send(record);
+            producer.commitTransaction();
+            records.add(new Entry(0, send.get().offset(), record.key(), record.value()));
+        }
+        if (!Eventually.holds(Worker.CALL_TIMEOUT, () -> endOfFirstPartition() > last().offset() + 1)) {
+            throw new ClusterException(Message.of("The broker did not end a transaction in topic {0}.", name));
+        }
+    }
+
+    private long endOfFirstPartition() throws Exception {
+        TopicPartition first = new TopicPartition(name, 0);
+        return run.bench()
+                .admin()
+                .listOffsets(Map.of(first, OffsetSpec.latest()))
+                .partitionResult(first)
+                .get()
+                .offset();
+    }
+
+    private void write(List<ProducerRecord<String, String>> drawn) throws Exception {
+        List<RecordMetadata> written = Topics.send(run.bench(), drawn);
+        for (int index = 0; index < drawn.size(); index++) {
+            ProducerRecord<String, String> record = drawn.get(index);
+            records.add(new Entry(record.partition(), written.get(index).offset(), record.key(), record.value()));
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public int partitions() {
+        return partitions;
+    }
+
+    /** The records of the other partitions, and then those of partition 0 in order. */
+    public List<Entry> records() {
+        return List.copyOf(records);
+    }
+
+    /** The value of each of the {@link #records}. */
+    public List<String> values() {
+        return records.stream().map(Entry::value).toList();
+    }
+
+    /** The last record of partition 0. */
+    public Entry last() {
+        return records.get(records.size() - 1);
+    }
+
+    /** For {@link WorkerGroup#awaitCommitted}: the offset after each partition's last record, or 0 if it has none. */
+    public List<Long> ends() {
+        List<Long> ends = new ArrayList<>(Collections.nCopies(partitions, 0L));
+        records.forEach(record -> ends.set(record.partition(), record.offset() + 1));
+        return ends;
+    }
+
+    /** The values that the group's members have reported as processed in this case, without a report that a crash interrupted. */
+    public List<String> processed() {
+        List<String> values = run.evidence().reports(WorkerGroup.PROCESSED).stream()
+                .map(Event.Reported::value)
+                .toList();
+        return lastWasInterrupted ? OrdinaryData.subtract(values, List.of(last().value())) : values;
+    }
+
+    /** Waits until the members have reported each record as processed, so two equal values need two reports. They may repeat records. */
+    public void awaitProcessed(WorkerGroup group) throws Exception {
+        awaitAll(group, ReportingGroup.ALL_PROCESSED, values(), this::processed);
+    }
+
+    /** Starts the call, and kills the member while it processes the {@link #last} record. That record must then be processed again. */
+    public void crashAtLastRecord(WorkerGroup group, Worker member, Call call) throws Exception {
+        String last = last().value();
+        member.holdAt(report ->
+                report.what().equals(WorkerGroup.PROCESSED) && report.value().equals(last));
+        member.start(call);
+        awaitAll(group, ReportingGroup.ALL_PROCESSED, List.of(last), this::processed);
+        run.faultStep(
+                "{0} is killed during this report",
+                () -> {
+                    run.pauseForProgram(Duration.ofMillis(100), "a commit that does not wait arrives");
+                    group.crash(member, any -> true);
+                },
+                member.name());
+        lastWasInterrupted = true;
+    }
+
+    /**
+     * Waits until {@code actual} has all expected texts, each at least as often. The timeout starts again whenever it grows, so a slow
+     * program is not failed for a backlog. The case also fails if a member throws.
+     *
+     * @param rule what must hold, such as "each record has a result"
+     * @param expected in the order of the {@link #records}
+     */
+    public void awaitAll(WorkerGroup group, String rule, List<String> expected, Callable<List<String>> actual)
+            throws Exception {
+        List<String> seen = actual.call();
+        List<String> missing = OrdinaryData.subtract(expected, seen);
+        while (!missing.isEmpty()) {
+            // The first and the last record each end a partition. A program that has read both has little left to do.
+            boolean isReading = missing.contains(expected.get(0)) || missing.contains(expected.get(expected.size() - 1));
+            Patience patience = run.bench().patience();
+            Eventually.Sight<List<String>> sight = awaitMore(
+                    group, patience, isReading ? Worker.CALL_TIMEOUT : Worker.REACTION_TIMEOUT, actual, seen.size());
+            seen = sight.value();
+            missing = OrdinaryData.subtract(expected, seen);
+            if (!sight.satisfied() && !missing.isEmpty()) {
+                run.violated(
+                        Sentence.of(rule),
+                        Sentence.of("{0}", OrdinaryData.difference(expected, seen)),
+                        Optional.of(patience.waited()));
+            }
+        }
+    }
+
+    private Eventually.Sight<List<String>> awaitMore(
+            WorkerGroup group, Patience patience, Duration timeout, Callable<List<String>> actual, int size)
+            throws Exception {
+        boolean repeatsEndlessly = size > MAX_READINGS * records.size();
+        Eventually.Sight<List<String>> sight = run.poll(
+                patience,
+                timeout,
+                () -> {
+                    patience.pause(WorkerGroup.POLL_INTERVAL, "many cases wait at once");
+                    return actual.call();
+                },
+                now -> (now.size() > size && !repeatsEndlessly)
+                        || group.failedMember().isPresent());
+        if (sight.failure().isPresent()) {
+            throw sight.failure().get();
+        }
+        Optional<Worker> failed = group.failedMember();
+        if (failed.isPresent()) {
+            failed.get().awaitReturn();
+        }
+        return sight;
+    }
+}
