@@ -15,12 +15,12 @@ class Replica {
     }
 
     void append(String... words) throws Exception {
-        long offset = out.send(new ProducerRecord<>(log.topic(), String.join(" ", words))).get().offset();
+        long offset = out.send(new ProducerRecord<>(log.topic(), String.join(",", words))).get().offset();
         while (in.position(log) <= offset) pollOnce();
     }
 
     void pollOnce() throws Exception {
-        for (var each : in.poll(Duration.ofMillis(100))) apply(each.value().split(" "));
+        for (var each : in.poll(Duration.ofMillis(100))) apply(each.value().split(",", -1));
     }
 
     void apply(String[] words) {

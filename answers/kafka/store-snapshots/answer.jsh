@@ -156,7 +156,7 @@ record Snapshot(long nextOffset, Map<String, String> values, Map<String, Boolean
         Map<String, String> values = new HashMap<>();
         Map<String, Boolean> results = new HashMap<>();
         for (int i = 1; i < entries.length; i++) {
-            String[] parts = entries[i].split(",");
+            String[] parts = entries[i].split(",", -1);
             if (parts[0].equals("value")) {
                 values.put(parts[1], parts[2]);
             } else {

@@ -17,7 +17,7 @@ record Counter(String path) {
     void add(int more) throws Exception {
         for (boolean done = false; !done; ) {
             Stat stat = new Stat();
-            int seen = Integer.parseInt(new String(read(stat)));
+            long seen = Long.parseLong(new String(read(stat)));
             try {
                 zk.setData(path, ("" + (seen + more)).getBytes(), stat.getVersion());
                 done = true;

@@ -9,10 +9,10 @@ boolean isMade(String mark) throws Exception {
         }
     }
 }
-int read(String path, Stat stat) throws Exception {
+long read(String path, Stat stat) throws Exception {
     while (true) {
         try {
-            return Integer.parseInt(new String(zk.getData(path, false, stat)));
+            return Long.parseLong(new String(zk.getData(path, false, stat)));
         } catch (KeeperException.ConnectionLossException e) {
             Thread.sleep(50);
         }
@@ -23,11 +23,11 @@ void increment(String path) throws Exception {
     boolean made = false;
     while (!made) {
         Stat stat = new Stat();
-        int seen = read(path, stat);
+        long seen = read(path, stat);
         try {
             zk.transaction()
                 .create(mark, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
-                .setData(path, Integer.toString(seen + 1).getBytes(), stat.getVersion())
+                .setData(path, Long.toString(seen + 1).getBytes(), stat.getVersion())
                 .commit();
             made = true;
         } catch (KeeperException.BadVersionException e) {

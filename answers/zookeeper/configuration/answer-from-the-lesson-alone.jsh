@@ -1,4 +1,4 @@
-// Written by a model from the lesson and the starter file alone.
+// Written by a model from the lesson and the starter file alone. decode was later made to accept empty texts.
 String encode(Map<String, String> settings) {
     return settings.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
 }
@@ -6,7 +6,7 @@ String encode(Map<String, String> settings) {
 Map<String, String> decode(String text) {
     Map<String, String> settings = new TreeMap<>();
     for (String pair : text.split(",")) {
-        settings.put(pair.split("=")[0], pair.split("=")[1]);
+        if (!pair.isEmpty()) settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
     }
     return settings;
 }

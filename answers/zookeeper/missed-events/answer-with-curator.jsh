@@ -13,7 +13,9 @@ CuratorCache startCache(CuratorFramework client, String path) {
         Map<String, String> children = new TreeMap<>();
         cache.stream()
                 .filter(znode -> !znode.getPath().equals(path))
-                .forEach(znode -> children.put(znode.getPath().substring(path.length() + 1), new String(znode.getData())));
+                .forEach(znode -> children.put(
+                        znode.getPath().substring(path.length() + 1),
+                        znode.getData() == null ? "" : new String(znode.getData())));
         report("mirror", children);
     });
     cache.start();

@@ -13,9 +13,9 @@ boolean transfer(String bank, String from, String to, int amount) throws Excepti
     Stat fromStat = new Stat();
     Stat toStat = new Stat();
     if (!read(bank + "/status", statusStat).equals("open")) return false;
-    int have = Integer.parseInt(read(bank + "/" + from, fromStat));
+    long have = Long.parseLong(read(bank + "/" + from, fromStat));
     if (have < amount) return false;
-    int other = Integer.parseInt(read(bank + "/" + to, toStat));
+    long other = Long.parseLong(read(bank + "/" + to, toStat));
     List<Op> ops = new ArrayList<>();
     ops.add(journalEntry(bank, from + " -> " + to + ": " + amount));
     ops.add(Op.check(bank + "/status", statusStat.getVersion()));

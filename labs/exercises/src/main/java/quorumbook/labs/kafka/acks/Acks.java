@@ -36,7 +36,7 @@ public final class Acks extends Exercise {
                     "the topic has three replicas and min.insync.replicas=2",
                     e -> AcksChecks.topic(e.lastTrial()))
             .onFailure("The topic is missing, or is not set up as the task requires.");
-    private static final Claim ACKNOWLEDGED = Claim.of(
+    static final Claim ACKNOWLEDGED = Claim.of(
                     "records-are-acknowledged",
                     Message.of(
                             "while nothing fails, send reports {0} records as acknowledged",
@@ -45,7 +45,7 @@ public final class Acks extends Exercise {
             .onFailure("send did not report all 1000 records as acknowledged.")
             .calling("send(String topic, String stem, int count)")
             .after(TOPIC);
-    private static final Claim NONE_LOST = Claim.of(
+    static final Claim NONE_LOST = Claim.of(
                     "no-acknowledged-record-is-lost",
                     "send reports each acknowledged record, and none of them is lost when the leader dies",
                     e -> AcksChecks.noneIsLost(e.lastTrial()))
@@ -71,6 +71,8 @@ public final class Acks extends Exercise {
                         "send reports every record that was acknowledged, also when the leader dies",
                         "send did not report some records that were acknowledged.")
                 .onFailure(Round.LOSS_MESSAGE, "{3} of the records that send reported as acknowledged were lost.")
+                .onFailure(OrdinaryStems.REPORTED, "send did not report exactly the values that it was asked to send.")
+                .onFailure(OrdinaryStems.STORED, "send did not write exactly the values that it was asked to send.")
                 .script(trial -> new AcksScript(trial).run()));
     }
 

@@ -71,6 +71,9 @@ final class AcksScript {
         }
         trial.continueIf(trial.holds(Acks.TOPIC));
         runProgram(seen);
+        if (trial.holds(Acks.NONE_LOST)) {
+            trial.search(Acks.ACKNOWLEDGED.holdsForOrdinaryData("the data is varied", OrdinaryStems::run));
+        }
     }
 
     /** Restores the brokers, because the learner may have left the lesson's experiment unfinished, or finished it a moment ago. */

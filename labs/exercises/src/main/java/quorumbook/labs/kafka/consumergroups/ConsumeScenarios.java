@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import quorumbook.labs.await.Eventually;
@@ -17,6 +18,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
@@ -158,6 +160,24 @@ final class ConsumeScenarios {
         run.step(
                 "{0} starts, with group.protocol={1}",
                 () -> member.start(Call.of("consume", clicks.topic(), group.id(), protocol)), member.name(), protocol);
+    }
+
+    static void ordinaryRecords(Case run) throws Exception {
+        int partitions = run.data().has("the topic has more than ten partitions") ? 12 : ClickTopic.PARTITIONS;
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), partitions);
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        Call consume = Call.of("consume", topic.name(), group.id(), "consumer");
+        topic.crashAtLastRecord(group, group.member("member 1"), consume);
+        Worker successor = group.member("member 2");
+        run.step("{0} starts", () -> successor.start(consume), successor.name());
+        topic.awaitProcessed(group);
+        run.charge(
+                ConsumerGroups.TRACKED,
+                () -> group.await(
+                        "the last report(\"owns\", …) of each member",
+                        IntStream.range(0, partitions).boxed().toList().toString(),
+                        REPORT_TIMEOUT,
+                        () -> reportedPartitions(group, successor)));
     }
 
     private void join(Worker member) throws Exception {

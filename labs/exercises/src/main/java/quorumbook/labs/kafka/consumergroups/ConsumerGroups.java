@@ -24,7 +24,7 @@ public final class ConsumerGroups extends Exercise {
     private static final Claim NO_REPEAT = Claim.of(
                     "rebalance-repeats-nothing", "no record is processed twice when a consumer joins")
             .after(JOINS);
-    private static final Claim TRACKED = Claim.of(
+    static final Claim TRACKED = Claim.of(
                     "partitions-are-tracked",
                     "each consumer reports the partitions that it owns, after a join and after a crash")
             .onFailure("Your consumers did not report the partitions that they own.")
@@ -80,7 +80,8 @@ public final class ConsumerGroups extends Exercise {
                                         run -> new ClickGroup(run, "consumer").moveWhileBusy(BusyMember.Slow.COMMITS),
                                         run -> new ClickGroup(run, "classic").moveWhileBusy(BusyMember.Slow.COMMITS))
                                 .startedEarly()
-                                .addedLater())
+                                .addedLater(),
+                        PROCESSED.holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords))
                 .extended(KafkaFaults.searches(
                         run -> new ClickGroup(run, "classic"), run -> new ClickGroup(run, "consumer"))));
     }

@@ -61,7 +61,9 @@ public final class DeadLetters extends Exercise {
                                 .budget(15),
                         NONE_LOST
                                 .holdsWhen("the broker refuses a dead letter", ConsumeScenarios::refuseADeadLetter)
-                                .startedEarly())
+                                .startedEarly(),
+                        NONE_LOST.holdsForOrdinaryData("the data is varied", OrdinaryScenarios::validRecords),
+                        PARKED.holdsForOrdinaryData("varied records are invalid", OrdinaryScenarios::invalidRecords))
                 .extended(KafkaFaults.searches(run -> new ConsumeScenarios(run, 1))));
     }
 
@@ -81,6 +83,7 @@ public final class DeadLetters extends Exercise {
                 .onFailure(
                         "each record is processed or parked",
                         "Your code committed past records that it had neither processed nor parked.")
+                .onFailure(OrdinaryScenarios.PARKED, "Your code did not park an invalid record as it was.")
                 .onFailure("only invalid records are parked", "Your code parked a valid record.")
                 .onFailure("{0} is parked with its key {1}", "Your code parked a record without its original key.")
                 .onFailure(

@@ -3,6 +3,7 @@ package quorumbook.labs.kafka.firstclient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.await.Eventually;
@@ -12,6 +13,7 @@ import quorumbook.labs.fault.ConsumerLag;
 import quorumbook.labs.fault.Fault;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 
@@ -19,6 +21,7 @@ import quorumbook.labs.kit.Worker;
 final class ReadAllScenarios {
     static final String KEEPS_POLLING = "readAll polls until it has all {0} values";
     static final String BOTH_PARTITIONS = "readAll returns the {1} values of both partitions";
+    static final String EACH_VALUE = "readAll returns the value of each record once";
 
     /** More than the default of max.poll.records, so one poll cannot return them all. */
     private static final int MANY_RECORDS = 600;
@@ -52,7 +55,9 @@ final class ReadAllScenarios {
     private static ReadAllScenarios onFilledTopic(Case run, String purpose, List<String> values, Worker consumer)
             throws Exception {
         String topic = Topics.fresh(run, purpose, 1);
-        Topics.append(run.bench(), topic, 1, values, value -> "customer");
+        // Equal values get different keys, so that a failure is about the values alone.
+        AtomicInteger keys = new AtomicInteger();
+        Topics.append(run.bench(), topic, 1, values, value -> "customer" + keys.incrementAndGet());
         return new ReadAllScenarios(run, topic, values, consumer.prepare(), topic + "-readers");
     }
 
@@ -112,6 +117,18 @@ final class ReadAllScenarios {
                 "it is still waiting, although the topic has no more records",
                 values.size());
         reading.expectAllValues();
+    }
+
+    static void ordinaryRecords(Case run) throws Exception {
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        Worker consumer = run.worker("consumer");
+        List<String> values = topic.values();
+        List<String> returned = consumer.callForTexts(Call.of("readAll", topic.name(), topic.name(), values.size()));
+        run.data().expectSame(EACH_VALUE, values, returned);
+        if (run.data().has("a topic has no records")) {
+            String empty = Topics.fresh(run, "empty", 1);
+            run.data().expectSame(EACH_VALUE, List.of(), consumer.callForTexts(Call.of("readAll", empty, empty, 0)));
+        }
     }
 
     static void afterASlowJoin(Case run) throws Exception {
@@ -218,7 +235,7 @@ final class ReadAllScenarios {
         run.expect(
                 values.size() >= expected.size(),
                 KEEPS_POLLING,
-                "it returned {1} values",
+                "it returned {1} of them",
                 expected.size(),
                 values.size());
         List<String> earlierValues = sortedWithoutLate(values);
@@ -227,7 +244,7 @@ final class ReadAllScenarios {
                 "readAll returns the {0} values from {1} to {2}, each once",
                 earlierValues.size() < values.size()
                         ? "it returned {3} of them, and {4} that were written while it waited"
-                        : "it returned {3} values; the first ones: {5}",
+                        : "it returned {3}; the first ones: {5}",
                 expected.size(),
                 expected.get(0),
                 expected.get(expected.size() - 1),

@@ -13,12 +13,16 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.probe.TopicProbe;
 
 /** The scenarios for {@code sendAll}. An instance represents one call, with a topic of its own. */
 final class SendAllScenarios {
+    static final String EACH_ENTRY = "the topic has one record for each entry of the map";
+
     private static final int COUNT = 4;
 
     /** Over half of the default batch.size, so that each record needs a request of its own. */
@@ -61,6 +65,28 @@ final class SendAllScenarios {
         Duration delay = EXTRA_DELAY.plusNanos(System.nanoTime() - startNanos);
         timed.awaitRecords();
         new SendAllScenarios(run, "slow", PADDING).delayARequest(producer, delay);
+    }
+
+    static void ordinaryEntries(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String topic = Topics.fresh(run, "data", 2);
+        Map<String, String> records = data.entries();
+        if (data.has(Trait.EMPTY_KEY)) {
+            records.put("", "ham");
+        }
+        Worker producer = run.worker("producer");
+        if (data.has("the map is empty")) {
+            producer.call(Call.of("sendAll", topic, Map.of()));
+        }
+        producer.call(Call.of("sendAll", topic, records));
+        List<String> expected = records.entrySet().stream().map(Object::toString).toList();
+        data.expectSame(EACH_ENTRY, expected, storedEntries(run, topic));
+    }
+
+    private static List<String> storedEntries(Case run, String topic) throws Exception {
+        return TopicProbe.log(run.bench(), topic).entries().stream()
+                .map(entry -> entry.key().orElse("(no key)") + "=" + entry.value())
+                .toList();
     }
 
     private void delayARequest(Worker producer, Duration delay) throws Exception {

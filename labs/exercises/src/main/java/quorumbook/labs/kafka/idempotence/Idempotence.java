@@ -54,7 +54,8 @@ public final class Idempotence extends Exercise {
                         NO_GAP.holdsWhen(
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),
                                         run -> new PublishScenarios(run).loseAllRequests())
-                                .startedEarly()));
+                                .startedEarly(),
+                        WRITTEN.holdsForOrdinaryData("the data is varied", run -> new PublishScenarios(run).ordinaryValues())));
     }
 
     @Override
@@ -69,6 +70,7 @@ public final class Idempotence extends Exercise {
                 .onFailure(
                         "publish waits until the broker has acknowledged all records",
                         "publish returned before the broker had acknowledged all records.")
+                .onFailure(PublishScenarios.EACH_VALUE, "publish did not write each value exactly once and in order.")
                 .onFailure(
                         "the topic has {0} records: {1}",
                         "publish did not write each value exactly once and in order.");

@@ -13,6 +13,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.output.ClientSettings;
@@ -22,6 +23,8 @@ import quorumbook.labs.probe.TopicProbe;
 final class PublishScenarios {
     /** How long a reply is held back. It is longer than the exercise's starter code waits before it sends a record again. */
     static final Duration REPLY_DELAY = Duration.ofSeconds(4);
+
+    static final String EACH_VALUE = "the topic has one record for each value of the list";
 
     private static final Duration REQUIRED_RETRY_PERIOD = Duration.ofMinutes(2);
 
@@ -44,6 +47,25 @@ final class PublishScenarios {
         Worker producer = run.worker("producer");
         new PublishScenarios(run, producer, "first").publish(3).awaitRecords().expectEachOnceInOrder();
         new PublishScenarios(run, producer, "second").publish(7).awaitRecords().expectEachOnceInOrder();
+    }
+
+    /** The first reply is lost, because a program that looks for duplicates itself does so only after an error. */
+    void ordinaryValues() throws Exception {
+        OrdinaryData data = run.data();
+        List<String> list = new ArrayList<>(data.values());
+        if (data.has("the list has more than 100 values")) {
+            IntStream.range(0, 110).forEach(index -> list.add("pay" + index));
+        }
+        if (data.has("the list is empty")) {
+            publish(List.of());
+        }
+        run.disturbAlways(producer, Disturbance.lostReply().on(RequestKind.PRODUCE).where(request -> !run.wasDisturbed()));
+        publish(list);
+        if (data.has("the same list is published twice")) {
+            publish(list);
+        }
+        data.expectSame(EACH_VALUE, values, records());
+        expectEachOnceInOrder();
     }
 
     void delayAReply() throws Exception {
@@ -119,6 +141,10 @@ final class PublishScenarios {
                 .mapToObj(index ->
                         Character.toString('a' + index) + (10 + run.random().nextInt(90)))
                 .toList();
+        return publish(next);
+    }
+
+    private PublishScenarios publish(List<String> next) throws Exception {
         values.addAll(next);
         String list = Call.of("java.util.Arrays.asList", next.toArray()).java();
         producer.call(new Call("publish", Message.of("publish(\"{0}\", new java.util.ArrayList<>({1}))", topic, list)));

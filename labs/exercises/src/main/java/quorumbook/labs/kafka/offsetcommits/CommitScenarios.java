@@ -13,6 +13,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
@@ -204,6 +205,28 @@ final class CommitScenarios {
     static void expectNoneRepeated(Case run) {
         List<String> repeated = WorkerGroup.repeated(WorkerGroup.processed(run.evidence()));
         run.expect(repeated.isEmpty(), "no record is processed twice", "these records were repeated: {0}", repeated);
+    }
+
+    /** A commit of more than was polled loses records only if there is a backlog, and a crash before its end. */
+    static void crashOnOrdinaryRecords(Case run) throws Exception {
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        Call consume = Call.of("atLeastOnce", topic.name(), group.id());
+        topic.crashAtLastRecord(group, group.member("consumer 1"), consume);
+        run.step("consumer 2 starts", () -> group.member("consumer 2").start(consume));
+        topic.awaitProcessed(group);
+        run.charge(
+                OffsetCommits.COMMITTED,
+                () -> group.awaitCommitted(topic.name(), topic.ends(), COMMIT_TIMEOUT, () -> false));
+    }
+
+    static void atMostOnceOnOrdinaryRecords(Case run) throws Exception {
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        group.member("consumer 1").start(Call.of("atMostOnce", topic.name(), group.id()));
+        topic.awaitProcessed(group);
+        group.awaitCommitted(topic.name(), topic.ends(), COMMIT_TIMEOUT, () -> false);
+        run.data().expectSame("each record is processed once", topic.values(), topic.processed());
     }
 
     private void append(int from, int to) throws Exception {

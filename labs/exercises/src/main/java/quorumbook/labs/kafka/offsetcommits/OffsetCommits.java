@@ -19,7 +19,7 @@ public final class OffsetCommits extends Exercise {
                     "records-are-processed", "without a crash, atLeastOnce processes the records of a topic")
             .calling("void atLeastOnce(String topic, String group) and "
                     + "void atMostOnce(String topic, String group)");
-    private static final Claim COMMITTED = Claim.of(
+    static final Claim COMMITTED = Claim.of(
                     "next-offset-is-committed", "in the end, atLeastOnce has committed the offset of the next record")
             .after(PROCESSED);
     private static final Claim NONE_LOST = Claim.of(
@@ -103,7 +103,11 @@ public final class OffsetCommits extends Exercise {
                                                 .expectBothPartitionsCommitted()
                                                 .expectNoneRepeated())
                                 .budget(4)
-                                .addedLater())
+                                .addedLater(),
+                        NONE_LOST.holdsForOrdinaryData(
+                                "atLeastOnce gets varied records", CommitScenarios::crashOnOrdinaryRecords),
+                        NONE_REPEATED.holdsForOrdinaryData(
+                                "atMostOnce gets varied records", CommitScenarios::atMostOnceOnOrdinaryRecords))
                 .extended(KafkaFaults.searches(
                         run -> new ReportingGroup(
                                 run,

@@ -18,7 +18,9 @@ import quorumbook.labs.kit.BusyMember;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.ReportingGroup;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
@@ -35,6 +37,8 @@ final class ConsumeScenarios {
 
     /** Shorter than max.poll.interval.ms, after which the coordinator would end the rebalance without the delayed member. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
+
+    private static final Call ALWAYS_RUNNING = new Call("running", "(java.util.function.BooleanSupplier) () -> true");
 
     private final Case run;
     private final Service service;
@@ -216,9 +220,19 @@ final class ConsumeScenarios {
     }
 
     static ReportingGroup groupThatIsNeverStopped(Case run) throws Exception {
-        Call running = new Call("running", "(java.util.function.BooleanSupplier) () -> true");
         return new ReportingGroup(
-                run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, running));
+                run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, ALWAYS_RUNNING));
+    }
+
+    /** The task makes polls small, so a few records are already more than one poll returns. */
+    static void ordinaryRecords(Case run) throws Exception {
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), PARTITIONS);
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        Call consume = Call.of("consume", topic.name(), group.id(), "a", ALWAYS_RUNNING);
+        topic.crashAtLastRecord(group, group.member("member 1"), consume);
+        Worker successor = group.member("member 2");
+        run.step("{0} starts", () -> successor.start(consume), successor.name());
+        topic.awaitProcessed(group);
     }
 
     /**

@@ -74,7 +74,8 @@ public final class Rebalances extends Exercise {
                                         run -> ConsumeScenarios.moveWhileBusy(run, BusyMember.Slow.RECORDS),
                                         run -> ConsumeScenarios.moveWhileBusy(run, BusyMember.Slow.COMMITS))
                                 .startedEarly()
-                                .addedLater())
+                                .addedLater(),
+                        NONE_LOST.holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords).parallelism(PARALLELISM).startedEarly())
                 .extended(KafkaFaults.searches(ConsumeScenarios::groupThatIsNeverStopped)));
     }
 

@@ -43,7 +43,8 @@ public final class ShareGroups extends Exercise {
                                         "a worker crashes",
                                         run -> new WorkScenarios(run).crashAnywhere(),
                                         run -> new WorkScenarios(run).killBusyWorker())
-                                .budget(12))
+                                .budget(12),
+                        RETRIED.holdsForOrdinaryData("the data is varied", WorkScenarios::ordinaryTasks))
                 // Processing throws only twice, because more failures could reach the broker's limit on delivery
                 // attempts.
                 .extended(KafkaFaults.processingThrows(2, WorkScenarios::new)));

@@ -4,6 +4,7 @@ import static quorumbook.labs.kit.WorkerGroup.PROCESSED;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.RecordHandler;
 import quorumbook.labs.kit.ShareGroup;
 import quorumbook.labs.kit.Topics;
@@ -43,6 +45,22 @@ final class WorkScenarios implements KafkaFaults.Service {
         // settings.
         this.topic = Topics.fresh(run, "case", 1);
         this.firstWorker = workers.member("worker 1");
+    }
+
+    /** Each value but those of the backlog fails once, so that varied tasks are retried too. */
+    static void ordinaryTasks(Case run) throws Exception {
+        WorkerGroup workers = new WorkerGroup(run, run.unique(run.given("topic")));
+        ShareGroup group = ShareGroup.create(run, workers.id());
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 1);
+        Map<String, Integer> failures = new HashMap<>();
+        run.data().values().forEach(value -> failures.put(value, 1));
+        workers.member("worker 1").start(Call.of("work", topic.name(), workers.id(), RecordHandler.failing(List.of(), failures)));
+        topic.awaitProcessed(workers);
+        group.awaitNoLag(
+                workers,
+                new TopicPartition(topic.name(), 0),
+                () -> run.step("more records arrive", () -> Topics.append(run.bench(), topic.name(), 1, List.of("late"))),
+                () -> false);
     }
 
     void keepOneWorkerBusy() throws Exception {

@@ -1,7 +1,6 @@
 package quorumbook.labs.kafka.store;
 
 import java.util.List;
-import java.util.stream.Stream;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.linearizability.SequentialModel;
 
@@ -67,9 +66,12 @@ record StoreCall(Method method, String id, String key, String expected, String v
     }
 
     private List<String> arguments() {
-        return Stream.of(id, key, expected, value)
-                .filter(part -> !part.isEmpty())
-                .toList();
+        return switch (method) {
+            case PUT -> List.of(id, key, value);
+            case GET -> List.of(key);
+            case COMPARE_AND_SET -> List.of(id, key, expected, value);
+            case SNAPSHOT -> List.of();
+        };
     }
 
     @Override

@@ -42,7 +42,8 @@ public final class StoreLinearizable extends Exercise {
                                         OrderScenarios::killedInPut)
                                 .budget(3)
                                 .parallelism(PARALLELISM),
-                        StoreWalk.searchFor(LINEARIZABLE, StoreWalk.Stage.LINEARIZABLE))
+                        StoreWalk.searchFor(LINEARIZABLE, StoreWalk.Stage.LINEARIZABLE),
+                        OrdinaryWrites.search(EARLIER_STAGES_HOLD, StoreWalk.Stage.LINEARIZABLE))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.LINEARIZABLE)));
     }
 

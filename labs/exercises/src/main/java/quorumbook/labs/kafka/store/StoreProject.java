@@ -151,13 +151,13 @@ final class StoreProject {
     }
 
     /**
-     * Returns the argument if it has only letters and digits. The lessons promise such keys and values, and a record that the program
+     * Returns the argument if it has none of the separators that the lessons rule out. A record that the program
      * cannot parse would stay in its log.
      */
     private static String keyOrValueArgument(List<String> arguments, int index) {
         RunningSystem.require(
-                arguments.get(index).matches("[A-Za-z0-9]+"),
-                "{0} is not a valid key or value. Use only letters and digits.",
+                arguments.get(index).matches("[^,;]+"),
+                "{0} is not a valid key or value. Use no comma and no semicolon.",
                 arguments.get(index));
         return arguments.get(index);
     }

@@ -43,7 +43,8 @@ public final class StoreReplicate extends Exercise {
                         ORDERED.holdsWhen("two instances write at once", OrderScenarios::twoCompares)
                                 .budget(6)
                                 .parallelism(PARALLELISM),
-                        StoreWalk.searchFor(ORDERED, StoreWalk.Stage.REPLICATE))
+                        StoreWalk.searchFor(ORDERED, StoreWalk.Stage.REPLICATE),
+                        OrdinaryWrites.search(REPLICATED, StoreWalk.Stage.REPLICATE))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.REPLICATE)));
     }
 

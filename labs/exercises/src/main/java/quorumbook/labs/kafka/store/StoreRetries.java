@@ -43,7 +43,8 @@ public final class StoreRetries extends Exercise {
                                 ReadScenarios::laggingGet),
                         DURABLE.holdsWhen("the leading broker dies", RetryScenarios::leaderDies)
                                 .parallelism(1),
-                        StoreWalk.searchFor(TAKES_EFFECT_ONCE, StoreWalk.Stage.RETRIES))
+                        StoreWalk.searchFor(TAKES_EFFECT_ONCE, StoreWalk.Stage.RETRIES),
+                        OrdinaryWrites.search(EARLIER_STAGES_HOLD, StoreWalk.Stage.RETRIES))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.RETRIES)));
     }
 

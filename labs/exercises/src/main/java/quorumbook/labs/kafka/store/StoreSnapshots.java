@@ -59,7 +59,8 @@ public final class StoreSnapshots extends Exercise {
                                         RetryScenarios::slowFirstAttempt)
                                 .budget(3)
                                 .parallelism(PARALLELISM),
-                        StoreWalk.searchFor(EARLIER_STAGES_HOLD, StoreWalk.Stage.SNAPSHOTS))
+                        StoreWalk.searchFor(EARLIER_STAGES_HOLD, StoreWalk.Stage.SNAPSHOTS),
+                        OrdinaryWrites.search(EARLIER_STAGES_HOLD, StoreWalk.Stage.SNAPSHOTS))
                 .extended(FailedPollScenarios.search(StoreWalk.Stage.SNAPSHOTS)));
     }
 

@@ -7,6 +7,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +26,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.KafkaConfigs;
 import quorumbook.labs.kit.KafkaFaults;
+import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -34,6 +38,7 @@ final class ConvertScenarios implements KafkaFaults.Service {
     private static final int PARTITIONS = 2;
     private static final int BATCH = 4;
     private static final int MAX_BATCH_BYTES = 1000;
+    private static final String NO_KEY = "(no key)";
     private static final String COMMIT = "commitTransaction";
     private static final String ABORT = "abortTransaction";
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
@@ -70,6 +75,35 @@ final class ConvertScenarios implements KafkaFaults.Service {
         this.group = new WorkerGroup(run, input).excusingOffByOneAfter(Transactions.CONVERTED);
         this.firstInstance = group.member("instance " + name);
         this.convert = Call.of("convert", input, output, group.id(), input + "-instance");
+    }
+
+    /** A second transaction shows that there was a backlog. A crash in it loses records if the first one committed too much. */
+    static void ordinaryRecords(Case run) throws Exception {
+        OrdinaryTopic input = new OrdinaryTopic(run, run.data(), PARTITIONS);
+        String output = Topics.fresh(run, "out", PARTITIONS);
+        WorkerGroup group = new WorkerGroup(run, input.name());
+        Call convert = Call.of("convert", input.name(), output, group.id(), input.name() + "-instance");
+        Worker first = group.member("instance a");
+        AtomicBoolean crashed = new AtomicBoolean();
+        run.disturbAlways(
+                first,
+                Disturbance.change("the instance is killed before its next request arrives", () -> {
+                            group.crash(first, member -> true);
+                            group.member("replacement").start(convert);
+                        })
+                        .beforeRequest()
+                        .on(RequestKind.PRODUCE)
+                        .where(request -> successfulRequests(run, first, COMMIT) > 0 && !crashed.getAndSet(true)));
+        first.start(convert);
+        List<String> expected = input.records().stream()
+                .map(record -> Objects.toString(record.key(), NO_KEY) + "=" + record.value().toUpperCase(Locale.ROOT))
+                .toList();
+        Callable<List<String>> results = () -> TopicProbe.committed(run.bench(), output).stream()
+                .map(result -> result.key().orElse(NO_KEY) + "=" + result.value().orElse("null"))
+                .toList();
+        input.awaitAll(group, "each result appears once", expected, results);
+        group.awaitCommitted(input.name(), input.ends(), Worker.CALL_TIMEOUT, () -> false);
+        run.data().expectSame("each result appears once", expected, results.call());
     }
 
     ConvertScenarios start() throws Exception {
@@ -235,7 +269,11 @@ final class ConvertScenarios implements KafkaFaults.Service {
     }
 
     private long successfulRequestsOfFirst(String operation) {
-        return run.requests(firstInstance).stream()
+        return successfulRequests(run, firstInstance, operation);
+    }
+
+    private static long successfulRequests(Case run, Worker worker, String operation) {
+        return run.requests(worker).stream()
                 .filter(request -> request.ok() && request.operation().equals(operation))
                 .count();
     }

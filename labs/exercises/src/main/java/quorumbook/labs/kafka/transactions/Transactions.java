@@ -69,7 +69,8 @@ public final class Transactions extends Exercise {
                                         run -> new ConvertScenarios(run, "a")
                                                 .pauseAnywhere()
                                                 .expectExactlyOnce())
-                                .budget(4))
+                                .budget(4),
+                        EXACTLY_ONCE.holdsForOrdinaryData("the data is varied", ConvertScenarios::ordinaryRecords))
                 .extended(
                         KafkaFaults.eviction(run -> new ConvertScenarios(run, "a")),
                         KafkaFaults.takeOver(run -> new ConvertScenarios(run, "a"))));

@@ -5,6 +5,7 @@ import static quorumbook.labs.kit.Verdicts.require;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zookeeper.CreateMode;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
@@ -13,9 +14,11 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.search.Causes;
 
@@ -67,7 +70,8 @@ public final class CompareAndSet extends Exercise {
                                 .budget(15),
                         SUCCESS_NOT_ASSUMED
                                 .holdsWhen("a request is lost", CompareAndSet::lostRequest)
-                                .budget(18))
+                                .budget(18),
+                        COUNTED.holdsForOrdinaryData("the data is varied", CompareAndSet::ordinaryNumbers))
                 .extended(ZooKeeperFaults.searches(CompareAndSet::survivesFaults)));
     }
 
@@ -104,13 +108,7 @@ public final class CompareAndSet extends Exercise {
     private static void expectStaleWriteRefused(Case run) throws Exception {
         Counter counter = new Counter(run);
         Worker client = run.worker("client");
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        run.disturbAlways(
-                client,
-                counter.competingUpdate()
-                        .on(RequestKind.WRITE)
-                        .beforeRequest()
-                        .where(write -> write.path().equals(counter.path()) && isFirst.getAndSet(false)));
+        run.disturbAlways(client, beforeFirstWrite(counter));
         client.tryCall(counter.increment());
         run.stopDisturbing();
         run.expect(
@@ -173,6 +171,31 @@ public final class CompareAndSet extends Exercise {
             run.charge(RETURNS, () -> client.call(counter.increment()));
             counter.expectCounted(calls);
         }
+    }
+
+    /** One client increments several counters, each once without and once with a conflict. */
+    private static void ordinaryNumbers(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String root = data.freshZnode("root");
+        Worker client = run.worker("client");
+        for (long start : data.numbers()) {
+            String path = Znodes.create(run.bench(), root + "/n" + start, Long.toString(start), CreateMode.PERSISTENT);
+            data.raiseVersion(path);
+            Counter counter = new Counter(run, path);
+            client.call(counter.increment());
+            counter.expectCounted(1);
+            run.disturbAlways(client, beforeFirstWrite(counter));
+            client.call(counter.increment());
+            counter.expectCounted(2);
+        }
+    }
+
+    private static Disturbance beforeFirstWrite(Counter counter) {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        return counter.competingUpdate()
+                .on(RequestKind.WRITE)
+                .beforeRequest()
+                .where(write -> write.path().equals(counter.path()) && isFirst.getAndSet(false));
     }
 
     private static void race(Case run) throws Exception {

@@ -33,10 +33,19 @@ final class Counter {
     }
 
     Counter(Case run) throws Exception {
-        this.run = run;
-        this.path = run.freshZnode("root") + "/n";
         // The value ends with 9, so that a program that adds 1 to the last byte does not produce a number.
-        Znodes.create(run.bench(), path, run.given("start").replaceFirst(".$", "9"), CreateMode.PERSISTENT);
+        this(
+                run,
+                Znodes.create(
+                        run.bench(),
+                        run.freshZnode("root") + "/n",
+                        run.given("start").replaceFirst(".$", "9"),
+                        CreateMode.PERSISTENT));
+    }
+
+    Counter(Case run, String path) throws Exception {
+        this.run = run;
+        this.path = path;
         this.lastObserved = TreeWalk.read(run.bench().zooKeeper(), path).orElseThrow();
     }
 

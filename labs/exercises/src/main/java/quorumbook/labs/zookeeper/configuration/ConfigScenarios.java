@@ -20,6 +20,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ReportOrder;
@@ -37,6 +38,9 @@ final class ConfigScenarios {
     /** Limits the revisions in a walk (a random scenario), because each new revision number needs a newly compiled call. */
     private static final int WALK_REVISIONS = 6;
 
+    /** The JVM caches boxed integers up to 127. */
+    private static final int MANY_REVISIONS = 130;
+
     private final Case run;
     private final String path;
     private final Worker publisher;
@@ -52,8 +56,12 @@ final class ConfigScenarios {
     private boolean hasSubscriber = true;
 
     ConfigScenarios(Case run) throws Exception {
+        this(run, run.freshZnode("config"));
+    }
+
+    private ConfigScenarios(Case run, String path) {
         this.run = run;
-        this.path = run.freshZnode("config");
+        this.path = path;
         this.publisher = run.worker("publisher");
         this.subscriber = run.worker("subscriber");
         this.firstPort = 5000 + 10 * run.random().nextInt(400);
@@ -204,6 +212,32 @@ final class ConfigScenarios {
         walk.fault(subscriber, lostRequest().on(RequestKind.READ));
         walk.fault(subscriber, lostReply().on(RequestKind.READ));
         walk.alsoAtReports(CONFIG).spacing(1, 2).run(WALK_STEPS, () -> runAndExpectCurrentReport(this::awaitWinner));
+    }
+
+    static void ordinarySettings(Case run) throws Exception {
+        // The starter's encode uses these two characters.
+        OrdinaryData data = run.data().reserving(",=");
+        ConfigScenarios scenario = new ConfigScenarios(run, data.freshZnode("config"));
+        if (data.has("there are more than 127 revisions")) {
+            scenario.publishManyRevisions();
+        }
+        scenario.start();
+        List<Map<String, String>> revisions = new ArrayList<>(List.of(data.entries()));
+        data.values().forEach(value -> revisions.add(Map.of("motd", value)));
+        if (data.has("a revision has no settings")) {
+            revisions.add(1, Map.of());
+        }
+        for (Map<String, String> settings : revisions) {
+            scenario.runAndExpectCurrentReport(() -> scenario.publish(scenario.publisher, new TreeMap<>(settings)));
+        }
+    }
+
+    /** One call publishes them all, because each new revision number in a call would have to be compiled. */
+    private void publishManyRevisions() throws Exception {
+        Map<String, String> settings = settings(0);
+        publishedSettings.addAll(Collections.nCopies(MANY_REVISIONS, settings.toString()));
+        Call each = Call.of("publish", path, new Call("revision", "revision"), settings);
+        publisher.call(each.as("{ for (int revision = 1; revision <= %d; revision++) {0}; }".formatted(MANY_REVISIONS)));
     }
 
     void subscriberSurvives(ZooKeeperFaults faults) throws Exception {

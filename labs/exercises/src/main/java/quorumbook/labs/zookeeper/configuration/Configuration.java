@@ -74,7 +74,8 @@ public final class Configuration extends Exercise {
                                 .holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new ConfigScenarios(run).walk(walk))
-                                .budget(4))
+                                .budget(4),
+                        REACHES_ALL.holdsForOrdinaryData("the data is varied", ConfigScenarios::ordinarySettings))
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> new ConfigScenarios(run).subscriberSurvives(faults),
                         (run, faults) -> new ConfigScenarios(run).publisherSurvives(faults))));

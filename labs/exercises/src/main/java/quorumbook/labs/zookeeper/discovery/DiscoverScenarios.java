@@ -5,16 +5,22 @@ import static quorumbook.labs.kit.Disturbance.disconnection;
 import static quorumbook.labs.kit.Disturbance.lostReply;
 import static quorumbook.labs.kit.Disturbance.lostRequest;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
+import org.apache.zookeeper.CreateMode;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.kit.ZooKeeperFaults;
 
 /** The scenarios for the learner's client (the caller). After a change, {@code pick} must eventually use exactly the online instances. */
@@ -187,6 +193,34 @@ final class DiscoverScenarios {
         walk.fault(worker, lostRequest().on(RequestKind.READ));
         walk.fault(worker, lostReply().on(RequestKind.READ));
         walk.spacing(1, 2, 1, 4).run(STEPS, this::converge);
+    }
+
+    /** An address occurs twice if an instance has restarted before its old session ended. It stays online when the old znode goes. */
+    static void ordinaryAddresses(Case run) throws Exception {
+        OrdinaryData data = run.data().without(Trait.EMPTY_VALUE, Trait.VALUE_WITH_LINE_BREAK, Trait.LONG_VALUE);
+        String path = data.freshZnode("servers");
+        data.raiseSequence(path);
+        List<String> online = new ArrayList<>(data.values());
+        List<String> leaving = List.copyOf(online.subList(0, online.size() - 1));
+        if (data.has("there are more than ten instances")) {
+            for (int port = 8080; port < 8090; port++) {
+                online.add("10.0.0.1:" + port);
+            }
+        }
+        List<String> znodes = new ArrayList<>();
+        for (String address : online) {
+            znodes.add(Znodes.create(run.bench(), path + "/server-", address, CreateMode.EPHEMERAL_SEQUENTIAL));
+        }
+        Worker caller = run.worker("caller");
+        caller.call(Call.of("discover", path));
+        caller.awaitResult(PICKS, new TreeSet<>(online));
+        for (String address : leaving) {
+            String znode = znodes.remove(0);
+            run.step("a znode with the address {0} is deleted", () -> Znodes.delete(run.bench(), znode), address);
+            online.remove(address);
+            run.settle();
+            caller.awaitResult(PICKS_OR_EXCEPTION, new TreeSet<>(online));
+        }
     }
 
     void survivesFaults(ZooKeeperFaults faults) throws Exception {

@@ -5,8 +5,10 @@ import static quorumbook.labs.kit.Verdicts.pass;
 import static quorumbook.labs.kit.Verdicts.stopWith;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import quorumbook.labs.Verdict;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Note;
@@ -18,9 +20,11 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
 import quorumbook.labs.kit.Failure;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
@@ -79,7 +83,7 @@ public final class JavaClient extends Exercise {
                 .onFailure("after put, {0} holds {1} in UTF-8", "After put, the znode did not hold the given text.");
     }
 
-    /** Needs no fault search, as the task mentions no faults. Each path is used again after a change, to detect a program that caches. */
+    /** Injects no faults, as the task mentions none. Each path is used again after a change, to detect a program that caches. */
     private static void script(Trial trial) throws Exception {
         String app = trial.freshZnode("app");
         Worker client = trial.tracedWorker("client");
@@ -94,6 +98,33 @@ public final class JavaClient extends Exercise {
         readMissing(trial, client, app);
         Znodes.delete(trial.bench(), pathPutByProgram);
         client.expect(read(pathPutByProgram), "null");
+        if (trial.holds(CREATES, OVERWRITES)) {
+            trial.search(READS_TEXT.holdsForOrdinaryData("the data is varied", JavaClient::ordinaryTexts));
+        }
+    }
+
+    private static void ordinaryTexts(Case run) throws Exception {
+        OrdinaryData data = run.data().without(Trait.MANY_NAMES);
+        String app = data.freshZnode("app");
+        Worker client = run.worker("client");
+        String old = Znodes.create(run.bench(), app + "/old", "", CreateMode.PERSISTENT);
+        data.raiseVersion(old);
+        for (Map.Entry<String, String> entry : data.entries().entrySet()) {
+            String path = app + "/" + entry.getKey();
+            run.charge(CREATES, () -> expectPut(run, client, path, entry.getValue()));
+            run.charge(OVERWRITES, () -> expectPut(run, client, old, entry.getValue()));
+            client.expectText(Call.of("read", path), entry.getValue());
+        }
+        if (data.has("a znode has no data")) {
+            String bare = run.bench().zooKeeper().create(app + "/bare", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.expectText(Call.of("read", bare), "");
+            run.charge(OVERWRITES, () -> expectPut(run, client, bare, "tea"));
+        }
+    }
+
+    private static void expectPut(Case run, Worker client, String path, String text) throws Exception {
+        put(run, client, path, text);
+        run.expect(evidence -> passWithText(requireWrittenZnode(evidence)));
     }
 
     private interface ScriptPhase {
@@ -156,8 +187,7 @@ public final class JavaClient extends Exercise {
         faults.expose(client);
         Recovery.attempt(run, client, () -> {
             for (String text : List.of("hello", "welcome")) {
-                put(run, client, path, text);
-                run.expect(evidence -> passWithText(requireWrittenZnode(evidence)));
+                expectPut(run, client, path, text);
             }
             run.charge(READS_TEXT, () -> client.expect(read(path), quoted("welcome")));
         });

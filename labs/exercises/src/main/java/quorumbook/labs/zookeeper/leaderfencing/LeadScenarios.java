@@ -12,6 +12,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.SlowCreate;
@@ -43,8 +44,12 @@ final class LeadScenarios {
     private final List<Worker> liveCandidates = new CopyOnWriteArrayList<>();
 
     private LeadScenarios(Case run) throws Exception {
+        this(run, run.freshZnode("election"));
+    }
+
+    private LeadScenarios(Case run, String path) {
         this.run = run;
-        this.path = run.freshZnode("election");
+        this.path = path;
         this.lead = Call.of("lead", path);
     }
 
@@ -75,7 +80,26 @@ final class LeadScenarios {
                                 "faults and changes come in a random order",
                                 (run, walk) -> new LeadScenarios(run).walk(walk))
                         .budget(4)
+                        .independent(),
+                LeaderFencing.TAKES_OVER
+                        .holdsForOrdinaryData("the data is varied", LeadScenarios::ordinaryElection)
                         .independent());
+    }
+
+    private static void ordinaryElection(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String path = data.freshZnode("election");
+        data.raiseSequence(path);
+        LeadScenarios election = new LeadScenarios(run, path);
+        List<Worker> candidates = run.workers("candidate", 3);
+        for (Worker candidate : candidates) {
+            election.join(candidate);
+            election.awaitOneLeader();
+        }
+        for (Worker candidate : candidates.subList(0, 2)) {
+            election.crash(candidate);
+            election.awaitOneLeader();
+        }
     }
 
     static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {

@@ -14,10 +14,12 @@ import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Exercise;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.PartialCredit;
 import quorumbook.labs.kit.Prediction;
 import quorumbook.labs.kit.Question;
 import quorumbook.labs.kit.Recovery;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
@@ -88,7 +90,9 @@ public final class LoadBalancing extends Exercise {
                                 .holdsWhen("the connection is lost", LoadBalancing::lostConnection)
                                 .budget(18),
                         NOT_LOST.holdsInWalks("faults and changes come in a random order", LoadBalancing::walk)
-                                .budget(4))
+                                .budget(4),
+                        LEAST_USED.holdsForOrdinaryData("the data is varied", LoadBalancing::ordinaryInstances),
+                        FAIR_SHARE.holdsForOrdinaryData("addServer meets varied pools", LoadBalancing::ordinaryJoin))
                 .extended(ZooKeeperFaults.searches(
                         LoadBalancing::chooseSurvivesFaults, LoadBalancing::addServerSurvivesFaults)));
     }
@@ -128,6 +132,39 @@ public final class LoadBalancing extends Exercise {
         List<Worker> callers = run.workers("caller", 2);
         for (int job = 0; job < 7; job++) {
             pool.expectChosen(callers.get(job % 2).call(pool.choose()));
+        }
+    }
+
+    private static long ordinaryCount(OrdinaryData data) {
+        return data.has(Trait.LARGE_NUMBER) ? 3_000_000_000L : 20;
+    }
+
+    /** All counts are equal, so each instance must get one of the jobs. */
+    private static void ordinaryInstances(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        Pool pool = new Pool(run, data.freshZnode("pool"));
+        long count = ordinaryCount(data);
+        for (String name : data.names()) {
+            pool.add(name, count);
+        }
+        data.raiseVersion(pool.path(data.names().get(0)));
+        Worker caller = run.worker("caller");
+        for (int job = 0; job < data.names().size(); job++) {
+            pool.expectChosen(caller.call(pool.choose()));
+        }
+    }
+
+    private static void ordinaryJoin(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        Worker caller = run.worker("caller");
+        long count = ordinaryCount(data);
+        Pool pool = new Pool(run, count, count, count);
+        caller.call(pool.addServer(NEW_INSTANCE));
+        expectFairShare(run, pool, caller, count);
+        if (data.has("the pool is empty")) {
+            Pool empty = new Pool(run, run.freshZnode("pool"));
+            caller.call(empty.addServer(NEW_INSTANCE));
+            caller.expect(empty.choose(), NEW_INSTANCE);
         }
     }
 

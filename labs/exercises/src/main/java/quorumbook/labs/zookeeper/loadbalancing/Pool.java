@@ -46,11 +46,16 @@ final class Pool {
 
     /** Creates one instance for each initial count, named web1, web2 and so on. */
     Pool(Case run, long... initialCounts) throws Exception {
-        this.run = run;
-        this.root = run.freshZnode("pool");
+        this(run, run.freshZnode("pool"));
         for (int index = 0; index < initialCounts.length; index++) {
             add("web" + (index + 1), initialCounts[index]);
         }
+    }
+
+    /** An empty pool at that znode. */
+    Pool(Case run, String root) {
+        this.run = run;
+        this.root = root;
     }
 
     Call choose() {
@@ -61,7 +66,7 @@ final class Pool {
         return Call.of("addServer", root, name);
     }
 
-    private String path(String instance) {
+    String path(String instance) {
         return root + "/" + instance;
     }
 

@@ -32,6 +32,9 @@ final class Contender {
     private final Worker worker;
     private volatile boolean lostACreate;
 
+    /** How many reports all workers had made when this worker's current call began. */
+    private volatile int earlierReports;
+
     Contender(Case run, LockQueue queue, String name) {
         this.run = run;
         this.queue = queue;
@@ -70,6 +73,13 @@ final class Contender {
 
     void start() throws Exception {
         worker.prepare().start(Call.of("work", queue.path()));
+    }
+
+    /** Calls {@code work} once more, after its last call has ended. */
+    void startAgain() throws Exception {
+        earlierReports = run.evidence().all(Event.Reported.class).size();
+        worker.holdAt(report -> report.what().equals(ACQUIRED));
+        start();
     }
 
     /** Starts the worker, and returns the name of its znode. */
@@ -300,11 +310,12 @@ final class Contender {
     }
 
     private boolean hasReported(String report) {
-        return worker.lastReport(report).isPresent();
+        return reports().contains(report);
     }
 
     private List<String> reports() {
         return run.evidence().all(Event.Reported.class).stream()
+                .skip(earlierReports)
                 .filter(report -> report.worker().equals(worker.name()))
                 .map(Event.Reported::what)
                 .filter(REPORTS::contains)

@@ -31,7 +31,11 @@ final class HeldLock {
     }
 
     static HeldLock withWaiters(Case run, int waiters) throws Exception {
-        HeldLock lock = new HeldLock(run, LockQueue.create(run));
+        return withWaiters(run, LockQueue.create(run), waiters);
+    }
+
+    static HeldLock withWaiters(Case run, LockQueue queue, int waiters) throws Exception {
+        HeldLock lock = new HeldLock(run, queue);
         lock.firstZnode = lock.first.join();
         run.charge(Lock.NEXT_ACQUIRES, lock.first::awaitAllowedPosition);
         for (int each = 0; each < waiters; each++) {

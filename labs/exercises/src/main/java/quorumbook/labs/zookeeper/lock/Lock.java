@@ -68,7 +68,8 @@ public final class Lock extends Exercise {
                                 .holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new LockWalk(run).play(walk))
-                                .budget(6))
+                                .budget(6),
+                        NEXT_ACQUIRES.holdsForOrdinaryData("the data is varied", LockScenarios::ordinaryQueue))
                 .extended(ZooKeeperFaults.searches(LockScenarios::survivesFaults)));
     }
 

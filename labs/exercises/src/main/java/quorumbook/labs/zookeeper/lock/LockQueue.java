@@ -12,6 +12,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 import quorumbook.labs.Bench;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.OrdinaryData;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
@@ -42,7 +44,20 @@ final class LockQueue {
     }
 
     static LockQueue create(Case run) throws Exception {
-        LockQueue queue = new LockQueue(run.bench(), run.freshZnode("locks"));
+        return withUsedNumbers(run, run.freshZnode("locks"));
+    }
+
+    static LockQueue create(Case run, OrdinaryData data) throws Exception {
+        String path = data.freshZnode("locks");
+        if (!data.has(Trait.HIGH_SEQUENCE)) {
+            return withUsedNumbers(run, path);
+        }
+        data.raiseSequence(path);
+        return new LockQueue(run.bench(), path);
+    }
+
+    private static LockQueue withUsedNumbers(Case run, String path) throws Exception {
+        LockQueue queue = new LockQueue(run.bench(), path);
         for (int number = 0; number < NUMBERS_USED; number++) {
             queue.remove(queue.add(""));
         }

@@ -6,6 +6,7 @@ import quorumbook.labs.fault.Fault;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Worker;
@@ -152,6 +153,21 @@ final class LockScenarios {
         lock.second.worker().expireSessions();
         lock.second.resume();
         lock.second.expectToStop();
+    }
+
+    static void ordinaryQueue(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        int waiters = data.has("more than ten clients wait") ? 11 : 1;
+        HeldLock lock = HeldLock.withWaiters(run, LockQueue.create(run, data), waiters);
+        String znode = lock.second.join();
+        finish(run, lock);
+        if (data.has("an instance calls work a second time")) {
+            String holder = lock.queue.add(znode);
+            run.step("another client holds the lock, and instance 2 calls work again", lock.second::startAgain);
+            lock.second.awaitAllowedPosition();
+            run.step("the other clients leave the queue", () -> lock.queue.remove(holder));
+            lock.second.work();
+        }
     }
 
     static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {

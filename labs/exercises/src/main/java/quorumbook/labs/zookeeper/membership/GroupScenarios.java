@@ -12,9 +12,11 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ReportOrder;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
@@ -33,12 +35,39 @@ final class GroupScenarios {
     private final Member second;
 
     GroupScenarios(Case run) throws Exception {
+        this(run, 10 + run.random().nextInt(89));
+    }
+
+    private GroupScenarios(Case run, int number) throws Exception {
+        this(run, run.freshZnode("group"), "web" + number, "db" + (number + 1));
+    }
+
+    private GroupScenarios(Case run, String path, String firstName, String secondName) {
         this.run = run;
-        this.path = run.freshZnode("group");
+        this.path = path;
         this.monitor = run.worker("monitor");
-        int number = 10 + run.random().nextInt(89);
-        this.first = new Member(run, path, "web" + number, expectedStatuses);
-        this.second = new Member(run, path, "db" + (number + 1), expectedStatuses);
+        this.first = new Member(run, path, firstName, expectedStatuses);
+        this.second = new Member(run, path, secondName, expectedStatuses);
+    }
+
+    static void ordinaryMembers(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String name = data.name();
+        String other = data.has(Trait.PREFIX, OrdinaryData.quoted(name), OrdinaryData.quoted(name + "-2")) ? name + "-2" : "db";
+        new GroupScenarios(run, data.freshZnode("group"), name, other).ordinaryStatuses(data);
+    }
+
+    private void ordinaryStatuses(OrdinaryData data) throws Exception {
+        start(first, second);
+        for (String status : data.values()) {
+            runAndConverge(() -> first.setStatus(status));
+        }
+        if (data.has(Trait.EMPTY_VALUE)) {
+            runAndConverge(() -> first.setStatus(""));
+        }
+        run.charge(Membership.REJOINS, () -> runAndConverge(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expectedStatuses))));
+        runAndConverge(first::leave);
+        runAndConverge(second::changeStatus);
     }
 
     void joins() throws Exception {

@@ -85,7 +85,10 @@ final class Member {
 
     /** Sets the next status. Does nothing if the member is not in the group, or if the claim about status changes has already failed. */
     synchronized void changeStatus() throws Exception {
-        String status = STATUSES.get(statusChanges++ % STATUSES.size());
+        setStatus(STATUSES.get(statusChanges++ % STATUSES.size()));
+    }
+
+    synchronized void setStatus(String status) throws Exception {
         if (!run.hasFailed(Membership.STATUS_IS_SEEN) && expectedStatuses.replace(name, status) != null) {
             call(Call.of("setStatus", status));
         }

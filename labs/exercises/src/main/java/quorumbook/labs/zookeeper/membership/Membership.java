@@ -66,7 +66,8 @@ public final class Membership extends Exercise {
                                 .holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new GroupScenarios(run).walk(walk))
-                                .budget(6))
+                                .budget(6),
+                        STATUS_IS_SEEN.holdsForOrdinaryData("the data is varied", GroupScenarios::ordinaryMembers))
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> new GroupScenarios(run).memberSurvives(faults),
                         (run, faults) -> new GroupScenarios(run).monitorSurvives(faults)))

@@ -11,6 +11,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Trial;
@@ -100,6 +101,23 @@ final class MirrorScenarios {
         walk.fault(worker, expiry(worker));
         walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, "mirror", tree::contents));
         expectEveryWatch();
+    }
+
+    static void ordinaryChildren(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        Model tree = new Model(run, data.freshZnode("stock"));
+        if (!data.has("the znode has no children at first")) {
+            tree.putAll("apples");
+        }
+        Worker worker = run.worker("mirror").start(Call.of("mirror", tree.root()));
+        Trial.Action converge = () -> run.converge(worker, "mirror", tree::contents);
+        converge.run();
+        tree.fill(data);
+        if (data.has("a znode has no data")) {
+            tree.createWithoutData("bare");
+        }
+        converge.run();
+        tree.change(data, converge);
     }
 
     void survivesFaults(ZooKeeperFaults faults) throws Exception {

@@ -111,7 +111,8 @@ public final class MissedEvents extends Exercise {
                         FOLLOWS.holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new MirrorScenarios(run).randomEvents(walk))
-                                .budget(6))
+                                .budget(6),
+                        FOLLOWS.holdsForOrdinaryData("the data is varied", MirrorScenarios::ordinaryChildren))
                 .onFailure(
                         "the last report(\"mirror\", …)",
                         "Your mirror did not report the current children with their values.")

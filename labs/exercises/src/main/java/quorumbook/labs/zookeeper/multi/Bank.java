@@ -3,6 +3,7 @@ package quorumbook.labs.zookeeper.multi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static quorumbook.labs.kit.Verdicts.pass;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,9 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Evidence;
 import quorumbook.labs.kit.Message;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.Znodes;
@@ -24,36 +27,77 @@ import quorumbook.labs.workload.TreeWalk;
 
 /** The bank of one case. It simulates other clients, and tracks the state that the znodes must have after each transfer. */
 final class Bank {
+    private static final int LONG_JOURNAL = 13;
+
     private final Case run;
     private final String root;
 
     // Guarded by this.
-    private final Map<String, Integer> balances = new TreeMap<>();
+    private final Map<String, Long> balances = new TreeMap<>();
     private String status = "open";
     private int expectedJournalEntries;
 
     Bank(Case run, String... accounts) throws Exception {
-        this.run = run;
-        this.root = run.freshZnode("bank");
-        Znodes.create(run.bench(), root + "/journal", "", CreateMode.PERSISTENT);
-        Znodes.create(run.bench(), root + "/status", status, CreateMode.PERSISTENT);
+        this(run.freshZnode("bank"), run);
         for (String account : accounts) {
-            int balance = 200 + run.random().nextInt(700);
-            balances.put(account, balance);
-            Znodes.create(run.bench(), root + "/" + account, String.valueOf(balance), CreateMode.PERSISTENT);
+            open(account, 200 + run.random().nextInt(700));
         }
     }
 
-    Call transfer(String from, String to, int amount) {
+    private Bank(String root, Case run) throws Exception {
+        this.run = run;
+        this.root = root;
+        Znodes.create(run.bench(), root + "/journal", "", CreateMode.PERSISTENT);
+        Znodes.create(run.bench(), root + "/status", status, CreateMode.PERSISTENT);
+    }
+
+    /** Moves money to and from an account of each name and each balance. */
+    static void ordinaryAccounts(Case run) throws Exception {
+        OrdinaryData data = run.data().without(Trait.MANY_NAMES);
+        Bank bank = new Bank(data.freshZnode("bank"), run);
+        List<String> accounts = new ArrayList<>(data.names());
+        for (String account : accounts) {
+            bank.open(account, 500);
+        }
+        for (long balance : data.numbers()) {
+            accounts.add("savings" + balance);
+            bank.open("savings" + balance, balance);
+        }
+        String first = accounts.remove(0);
+        for (String znode : List.of("status", "journal", first, accounts.get(0))) {
+            data.raiseVersion(bank.root + "/" + znode);
+        }
+        if (data.has("the journal has an entry from another program")) {
+            Znodes.create(run.bench(), bank.root + "/journal/opening", "", CreateMode.PERSISTENT);
+            bank.expectedJournalEntries++;
+        }
+        Worker teller = run.worker("teller");
+        for (String account : accounts) {
+            bank.expectTransfer(teller, account, first, 1, bank.balance(account) >= 1);
+            bank.expectTransfer(teller, first, account, 2, true);
+        }
+        if (data.has("the journal gets more than ten entries")) {
+            while (bank.expectedJournalEntries < LONG_JOURNAL) {
+                bank.expectTransfer(teller, first, accounts.get(0), 1, true);
+            }
+        }
+    }
+
+    private void open(String account, long balance) throws KeeperException, InterruptedException {
+        balances.put(account, balance);
+        Znodes.create(run.bench(), root + "/" + account, String.valueOf(balance), CreateMode.PERSISTENT);
+    }
+
+    Call transfer(String from, String to, long amount) {
         return Call.of("transfer", root, from, to, amount);
     }
 
-    synchronized int balance(String account) {
-        return balances.getOrDefault(account, 0);
+    synchronized long balance(String account) {
+        return balances.getOrDefault(account, 0L);
     }
 
     /** Simulates another client's payment. Reads the balance from the znode, since the program's transaction may already be applied. */
-    synchronized void pay(String account, int amount) throws KeeperException, InterruptedException {
+    synchronized void pay(String account, long amount) throws KeeperException, InterruptedException {
         ZooKeeper client = run.bench().zooKeeper();
         Optional<Znode> accountZnode = TreeWalk.read(client, root + "/" + account)
                 .filter(znode -> znode.data().matches("-?\\d{1,9}"));
@@ -68,7 +112,7 @@ final class Bank {
                     znode.path(),
                     String.valueOf(Integer.parseInt(znode.data()) + amount).getBytes(UTF_8),
                     znode.dataVersion());
-            balances.merge(account, amount, Integer::sum);
+            balances.merge(account, amount, Long::sum);
         } catch (KeeperException.BadVersionException programWasFaster) {
             pay(account, amount);
         }
@@ -84,14 +128,14 @@ final class Bank {
     }
 
     /** Adds a transfer to the expected state. */
-    synchronized void addExpectedTransfer(String from, String to, int amount) {
-        balances.merge(from, -amount, Integer::sum);
-        balances.merge(to, amount, Integer::sum);
+    synchronized void addExpectedTransfer(String from, String to, long amount) {
+        balances.merge(from, -amount, Long::sum);
+        balances.merge(to, amount, Long::sum);
         expectedJournalEntries++;
     }
 
     /** Calls the learner's transfer without injected faults or changes, and checks its result and the znodes. */
-    void expectTransfer(Worker teller, String from, String to, int amount, boolean succeeds) throws Exception {
+    void expectTransfer(Worker teller, String from, String to, long amount, boolean succeeds) throws Exception {
         run.step(
                 "the lab asks for a transfer of {0} from {1} to {2}",
                 () -> teller.start(transfer(from, to, amount)), amount, from, to);

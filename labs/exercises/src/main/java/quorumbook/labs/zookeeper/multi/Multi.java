@@ -60,7 +60,8 @@ public final class Multi extends Exercise {
                                 .budget(12),
                         STAYS_CLOSED
                                 .holdsWhen("another client closes the bank meanwhile", Multi::bankClosedMeanwhile)
-                                .budget(12))
+                                .budget(12),
+                        WORKS.holdsForOrdinaryData("the data is varied", Bank::ordinaryAccounts))
                 .extended(ZooKeeperFaults.searches(Multi::survivesFaults)));
     }
 

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.naming;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -9,18 +10,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.TreeWalk;
 
 /** One service in one case: its instances, a caller, and the expectations on the learner's {@code register} and {@code lookup}. */
 final class Directory {
+    static final String EACH_ADDRESS = "lookup returns the address of each living instance";
+
     private final Case run;
     private final String service;
     private final Worker caller;
@@ -34,6 +41,29 @@ final class Directory {
         this.service = run.freshZnode("service");
         this.caller = run.worker("caller");
         this.lookup = Call.of("lookup", service).as("{0}.stream().sorted().distinct().toList()");
+    }
+
+    /** Each worker needs a JVM, so the exercise adds the other instances itself, with names that begin like the program's own. */
+    static void ordinaryAddresses(Case run) throws Exception {
+        OrdinaryData data = run.data()
+                .without(Trait.SAME_VALUE, Trait.RETURNING_VALUE, Trait.EMPTY_VALUE, Trait.VALUE_WITH_LINE_BREAK);
+        String service = data.freshZnode("service");
+        data.raiseSequence(service);
+        String own = (data.has("an address is a URL") ? "https://[::1]:8443/" : "") + data.name();
+        run.worker("instance 1").call(Call.of("register", service, own));
+        List<String> children = run.bench().zooKeeper().getChildren(service, false);
+        run.expect(children.size() == 1, "each living instance has one ephemeral znode", "living instances: {0}; ephemeral znodes: {1}", 1, children);
+        List<String> addresses = new ArrayList<>(data.values());
+        if (data.has("there are more than ten instances")) {
+            for (int port = 8080; port < 8090; port++) {
+                addresses.add("10.0.0.1:" + port);
+            }
+        }
+        for (String address : addresses) {
+            Znodes.create(run.bench(), service + "/" + children.get(0), address, CreateMode.EPHEMERAL_SEQUENTIAL);
+        }
+        addresses.add(own);
+        data.expectSame(EACH_ADDRESS, addresses, run.worker("caller").callForTexts(Call.of("lookup", service)));
     }
 
     Worker caller() {

@@ -53,7 +53,8 @@ public final class Naming extends Exercise {
                         REGISTERED
                                 .holdsWhen("a restarted instance is still listed", Naming::restartWhileListed)
                                 .budget(4)
-                                .addedLater())
+                                .addedLater(),
+                        LISTS_LIVE_INSTANCES.holdsForOrdinaryData("the data is varied", Directory::ordinaryAddresses))
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
     }
 
@@ -76,6 +77,7 @@ public final class Naming extends Exercise {
 
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure("lookup(…)", "lookup did not return exactly the addresses of the living instances.")
+                .onFailure(Directory.EACH_ADDRESS, "lookup did not return exactly the addresses of the living instances.")
                 .onFailure("each registration gets a new id", "Two registrations got the same id.")
                 .onFailure(
                         "a registration that returned has one znode, and one that threw has none",

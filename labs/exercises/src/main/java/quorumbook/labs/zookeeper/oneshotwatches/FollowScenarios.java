@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static quorumbook.labs.kit.Disturbance.change;
 import static quorumbook.labs.kit.Disturbance.earlyWatcher;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ReportOrder;
@@ -17,6 +19,7 @@ import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Typos;
 import quorumbook.labs.kit.Walk;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.probe.SessionProbe;
 
@@ -92,6 +95,34 @@ final class FollowScenarios {
         walk.alsoAtReports(VALUE).spacing(1, 2).run(WALK_STEPS, () -> runAndCheckRules(() -> {}));
     }
 
+    /** The other scenarios find a value's place among the writes by its text, which fails if a value repeats. */
+    static void ordinaryValues(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        List<String> values = new ArrayList<>(data.values());
+        if (data.has("the first value is empty")) {
+            values.add(0, "");
+        }
+        String path = data.freshZnode("price");
+        Znodes.recreate(run.bench(), path, values.get(0));
+        data.raiseVersion(path);
+        Worker worker = run.worker("subscriber").prepare().start(Call.of("follow", path));
+        for (int index = 0; index < values.size(); index++) {
+            String value = values.get(index);
+            if (index > 0) {
+                run.step(
+                        "another client sets the value {0}",
+                        () -> run.bench().zooKeeper().setData(path, value.getBytes(UTF_8), -1),
+                        OrdinaryData.quoted(value));
+            }
+            run.converge(
+                    worker,
+                    "the last value reported",
+                    () -> OrdinaryData.quoted(value),
+                    () -> worker.lastReport(VALUE).map(OrdinaryData::quoted).orElse("no such report"));
+        }
+        expectFewRequests(run, worker, values.size());
+    }
+
     /** Injects faults without the request and watch limits: a recovery may need more requests, and an old session may keep its watch. */
     void survivesFaults(ZooKeeperFaults faults) throws Exception {
         faults.expose(worker);
@@ -146,7 +177,7 @@ final class FollowScenarios {
 
     private void expectTaskRules() throws Exception {
         run.charge(OneShotWatches.NO_POLLING, () -> Polling.expectWatch(run, worker));
-        run.detail(OneShotWatches.NO_POLLING, this::expectFewRequests);
+        run.detail(OneShotWatches.NO_POLLING, () -> expectFewRequests(run, worker, writtenValues.size()));
         run.detail(OneShotWatches.VALUES_WERE_READ, this::expectOnlyValuesRead);
         run.detail(
                 OneShotWatches.ONE_WATCH,
@@ -158,9 +189,9 @@ final class FollowScenarios {
                         "there are {0} watches"));
     }
 
-    private void expectFewRequests() {
+    private static void expectFewRequests(Case run, Worker worker, int writes) {
         run.expect(
-                run.requests(worker).size() <= 4 * writtenValues.size() + 10,
+                run.requests(worker).size() <= 4 * writes + 10,
                 "you send at most 4 requests for each change, and 10 more",
                 "your program sent more than that");
     }

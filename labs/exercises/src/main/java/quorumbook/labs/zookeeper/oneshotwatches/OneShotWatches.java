@@ -58,7 +58,8 @@ public final class OneShotWatches extends Exercise {
                         NEWEST.holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new FollowScenarios(run).randomEvents(walk))
-                                .budget(4))
+                                .budget(4),
+                        NEWEST.holdsForOrdinaryData("the data is varied", FollowScenarios::ordinaryValues))
                 .extended(ZooKeeperFaults.searches((run, faults) -> new FollowScenarios(run).survivesFaults(faults))));
     }
 

@@ -16,6 +16,7 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Model;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ReportOrder;
@@ -158,6 +159,27 @@ final class CacheScenarios {
         walk.fault(worker, lostReply().on(RequestKind.READ));
         walk.spacing(1, 2, 4).run(WALK_STEPS, () -> run.converge(worker, CACHE, tree::contents));
         expectOneWatch();
+    }
+
+    static void ordinaryTree(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        Model tree = new Model(run, data.freshZnode("site"));
+        tree.fill(data);
+        Worker worker = run.worker("cache");
+        worker.call(Call.of("startCache", tree.root()));
+        Trial.Action converge = () -> run.converge(worker, CACHE, tree::contents);
+        converge.run();
+        tree.change(data, converge);
+        if (data.has("a descendant's path contains the root's path again")) {
+            String copy = "backup";
+            tree.putAll(copy);
+            for (String name : tree.root().substring(1).split("/", -1)) {
+                copy += "/" + name;
+                tree.putAll(copy);
+            }
+            tree.putAll(copy + "/rack1");
+            converge.run();
+        }
     }
 
     void survivesFaults(ZooKeeperFaults faults) throws Exception {

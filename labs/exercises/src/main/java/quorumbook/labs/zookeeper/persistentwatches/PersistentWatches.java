@@ -59,7 +59,8 @@ public final class PersistentWatches extends Exercise {
                         FOLLOWS.holdsInWalks(
                                         "faults and changes come in a random order",
                                         (run, walk) -> new CacheScenarios(run).randomEvents(walk))
-                                .budget(6))
+                                .budget(6),
+                        FOLLOWS.holdsForOrdinaryData("the data is varied", CacheScenarios::ordinaryTree))
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> new CacheScenarios(run).survivesFaults(faults),
                         (run, faults) -> new CacheScenarios(run).stopSurvives(faults))));

@@ -13,10 +13,12 @@ import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Search;
 import quorumbook.labs.kit.Subtree;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.ZooKeeperFaults;
@@ -51,6 +53,31 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         return QuorumLoss.WAITS
                 .holdsWhen("append is tried with lost connections", this::emptyLog, this::busyLog)
                 .independent();
+    }
+
+    Search searchWithOrdinaryData() {
+        return QuorumLoss.STORED_ONCE
+                .holdsForOrdinaryData("the data is varied", this::ordinaryIds)
+                .startedEarly()
+                .independent();
+    }
+
+    /** Each append loses its first write, so the program must tell its own entry from those with similar ids. */
+    private void ordinaryIds(Case run) throws Exception {
+        OrdinaryData data = run.data().without(Trait.MANY_NAMES);
+        String log = createLog(run);
+        Worker client = worker(run, "client 1");
+        int earlierEntries = data.has("the log has more than ten entries") ? 12 : 0;
+        for (int entry = 0; entry < earlierEntries; entry++) {
+            client.call(Call.of("append", log, "old" + entry));
+            expectOnce(run, log, "old" + entry);
+        }
+        for (String id : data.names()) {
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            run.disturbAlways(client, Disturbance.lostRequest().on(RequestKind.WRITE).where(write -> isFirst.getAndSet(false)));
+            client.call(Call.of("append", log, id));
+            expectOnce(run, log, id);
+        }
     }
 
     private void emptyLog(Case run) throws Exception {

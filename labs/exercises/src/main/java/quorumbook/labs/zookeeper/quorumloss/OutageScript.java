@@ -93,7 +93,8 @@ final class OutageScript {
         trial.bench().note(readTree(nextReader, log));
         if (survivedOutage()) {
             trial.closeWorkers();
-            trial.search(new AppendScenarios(nextLeader, nextReader).search(), LaggingFollowerScenario.search());
+            AppendScenarios scenarios = new AppendScenarios(nextLeader, nextReader);
+            trial.search(scenarios.search(), LaggingFollowerScenario.search(), scenarios.searchWithOrdinaryData());
         }
     }
 

@@ -91,7 +91,10 @@ final class Jobs {
     }
 
     synchronized void submit() throws KeeperException, InterruptedException {
-        String command = "resize " + commands.size() + ".png";
+        submit("resize " + commands.size() + ".png");
+    }
+
+    synchronized void submit(String command) throws KeeperException, InterruptedException {
         String path = Znodes.create(bench, path(TASKS, "task-"), command, CreateMode.PERSISTENT_SEQUENTIAL);
         commands.put(path.substring(path.lastIndexOf('/') + 1), command);
     }

@@ -28,7 +28,8 @@ public final class SchedulerAssign extends Exercise {
                                         "the tasks are there first", run -> new AssignScenarios(run).tasksComeFirst())
                                 .budget(15),
                         Stages.noPollingSearch(NO_POLLING),
-                        SchedulerWalk.search(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
+                        SchedulerWalk.search(ASSIGNED, SchedulerWalk.Stage.ASSIGN),
+                        OrdinaryJobsScenario.search(ASSIGNED, SchedulerWalk.Stage.ASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.ASSIGN)));
     }
 

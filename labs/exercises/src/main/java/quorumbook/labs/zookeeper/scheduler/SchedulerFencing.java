@@ -31,7 +31,8 @@ public final class SchedulerFencing extends Exercise {
                                 run -> new FencingScenarios(run, Loss.EXPIRY).standbyLosesItsZnode()),
                         Stages.repeatEarlierStages(3, EARLIER_STAGES_HOLD),
                         Stages.noPollingSearch(EARLIER_STAGES_HOLD, run -> new TakeOverScenarios(run).nothingChanges()),
-                        SchedulerWalk.search(EARLIER_STAGES_HOLD, SchedulerWalk.Stage.FENCING))
+                        SchedulerWalk.search(EARLIER_STAGES_HOLD, SchedulerWalk.Stage.FENCING),
+                        OrdinaryJobsScenario.search(EARLIER_STAGES_HOLD, SchedulerWalk.Stage.FENCING))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.FENCING)));
     }
 

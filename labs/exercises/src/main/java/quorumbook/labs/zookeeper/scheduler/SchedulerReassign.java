@@ -30,7 +30,8 @@ public final class SchedulerReassign extends Exercise {
                                 "workers finish tasks", run -> new ReassignScenarios(run).tasksFinish()),
                         Stages.repeatEarlierStages(1, EARLIER_STAGES_HOLD),
                         Stages.noPollingSearch(EARLIER_STAGES_HOLD),
-                        SchedulerWalk.search(TASKS_REASSIGNED, SchedulerWalk.Stage.REASSIGN))
+                        SchedulerWalk.search(TASKS_REASSIGNED, SchedulerWalk.Stage.REASSIGN),
+                        OrdinaryJobsScenario.search(TASKS_REASSIGNED, SchedulerWalk.Stage.REASSIGN))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.REASSIGN)));
     }
 

@@ -20,8 +20,12 @@ abstract class SchedulerScenario {
     final Worker firstMaster;
 
     SchedulerScenario(Case run) throws Exception {
+        this(run, run.freshZnode(Stages.ROOT));
+    }
+
+    SchedulerScenario(Case run, String root) throws Exception {
         this.run = run;
-        this.jobs = new Jobs(run.bench(), run.freshZnode(Stages.ROOT));
+        this.jobs = new Jobs(run.bench(), root);
         jobs.createLayout();
         this.tracker = TaskTracker.start(run, jobs);
         this.masters = new Masters(run, jobs);

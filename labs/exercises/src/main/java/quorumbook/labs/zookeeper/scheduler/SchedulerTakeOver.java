@@ -32,7 +32,8 @@ public final class SchedulerTakeOver extends Exercise {
                         Stages.repeatEarlierStages(2, EARLIER_STAGES_HOLD),
                         Stages.noPollingSearch(EARLIER_STAGES_HOLD, run -> new TakeOverScenarios(run).nothingChanges()),
                         SchedulerWalk.search(TAKES_OVER, SchedulerWalk.Stage.TAKE_OVER)
-                                .keep(19))
+                                .keep(19),
+                        OrdinaryJobsScenario.search(EARLIER_STAGES_HOLD, SchedulerWalk.Stage.TAKE_OVER))
                 .extended(OutageScenario.searches(SchedulerWalk.Stage.TAKE_OVER)));
     }
 

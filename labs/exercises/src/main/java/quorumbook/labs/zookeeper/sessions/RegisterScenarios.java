@@ -7,6 +7,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Polling;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Trial;
@@ -37,6 +38,14 @@ final class RegisterScenarios {
     static void expiries(Case run) throws Exception {
         Registration program = Registration.observe(run);
         program.renew(program.renew(program.renew(program.register())));
+    }
+
+    static void ordinaryFolder(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String folder = data.freshZnode("members");
+        data.raiseSequence(folder);
+        Registration program = Registration.observe(run, folder);
+        program.renew(program.register());
     }
 
     static void expiryAfterCut(Case run) throws Exception {

@@ -52,8 +52,11 @@ final class Registration {
     }
 
     static Registration observe(Case run) throws Exception {
-        Registration program = new Registration(
-                run, run.freshZnode("members"), run.client(run.cluster().connectString()));
+        return observe(run, run.freshZnode("members"));
+    }
+
+    static Registration observe(Case run, String folder) throws Exception {
+        Registration program = new Registration(run, folder, run.client(run.cluster().connectString()));
         program.observer.addWatch(program.folder, program::onWatchEvent, AddWatchMode.PERSISTENT_RECURSIVE);
         return program;
     }

@@ -59,7 +59,8 @@ public final class SessionsAndExpiry extends Exercise {
                         RENEWED.holdsWhen("the old znode outlives Expired", RegisterScenarios::earlyExpiry)
                                 .budget(6)
                                 .startedEarly()
-                                .addedLater())
+                                .addedLater(),
+                        RENEWED.holdsForOrdinaryData("the data is varied", RegisterScenarios::ordinaryFolder).startedEarly())
                 .extended(ZooKeeperFaults.searches(RegisterScenarios::registerUnderFaults)));
     }
 

@@ -1,6 +1,7 @@
 package quorumbook.labs.zookeeper.sizelimit;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +10,7 @@ import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.ZooKeeperFaults;
 import quorumbook.labs.probe.SessionProbe;
@@ -138,6 +140,36 @@ final class DocumentScenarios {
                 "at most {1} bytes are left in the tree",
                 "{0} bytes are left, and the server keeps them all in its memory",
                 MAX_STORED_BYTES);
+    }
+
+    static void ordinaryDocuments(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        Documents documents = new Documents(run, data.freshZnode("doc"));
+        List<Integer> seeds = new ArrayList<>(List.of(1));
+        if (data.has("the same document is stored twice in a row")) {
+            seeds.addAll(List.of(2, 2));
+        }
+        if (data.has("an earlier document is stored again")) {
+            seeds.addAll(List.of(3, 4, 3));
+        }
+        if (data.has("a document has only zeros, so its chunks are equal")) {
+            seeds.add(Documents.ZEROS);
+        }
+        if (data.has("more than 127 documents were stored before")) {
+            // Short calls, so that a program that needs many requests for each document is not too slow.
+            for (int seed = 10; seed < 23; seed++) {
+                documents.store(1, seed, 10);
+            }
+        }
+        for (int seed : seeds) {
+            int length = seed == Documents.ZEROS ? LARGEST_BYTES : SMALL_BYTES;
+            run.step("the writer stores {0} bytes", () -> documents.store(length, seed, 1), length);
+            documents.load();
+        }
+        if (data.has("a document's length is a power of two")) {
+            run.step("the writer stores {0} bytes", () -> documents.store(1 << 20), 1 << 20);
+            documents.load();
+        }
     }
 
     static void oneStore(Case run) throws Exception {

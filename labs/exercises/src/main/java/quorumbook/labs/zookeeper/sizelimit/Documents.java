@@ -18,6 +18,9 @@ final class Documents {
     /** The timeout for one client's call while the other client is paused. After 6.7 s, the paused client would drop its connection. */
     static final Duration TIMEOUT_DURING_PAUSE = Duration.ofSeconds(5);
 
+    /** The seed of a document that has only zeros. */
+    static final int ZEROS = 0;
+
     private static final String DROP_PADDING = """
             int end = loaded == null ? 0 : loaded.length;
             while (end > 0 && loaded[end - 1] == 0) end--;
@@ -36,9 +39,13 @@ final class Documents {
     private final List<String> allowedDigests = new CopyOnWriteArrayList<>();
 
     Documents(Case run) throws Exception {
+        this(run, run.freshZnode("doc"));
+    }
+
+    Documents(Case run, String path) {
         this.run = run;
         this.ignoresPadding = run.hasFailed(SizeLimit.LOADED);
-        this.path = run.freshZnode("doc");
+        this.path = path;
         this.writer = run.worker("writer");
         this.reader = run.worker("reader").describeResults(Documents::describeLoaded);
         this.load = Call.of("load", path).as("""
@@ -62,6 +69,13 @@ final class Documents {
 
     void store(int length) throws Exception {
         call(writer, nextStore(length), Worker.CALL_TIMEOUT);
+        allowOnlyNewestDocument();
+    }
+
+    /** Stores the same document several times in one call. Equal seeds give equal documents. */
+    void store(int length, int seed, int times) throws Exception {
+        Call once = storeCall(length, seed);
+        call(writer, once.as("{ for (int time = 0; time < %d; time++) {0} }".formatted(times)), Worker.CALL_TIMEOUT);
         allowOnlyNewestDocument();
     }
 
@@ -139,11 +153,22 @@ final class Documents {
     /** Generates the next random document, adds its digest to the allowed ones, and returns the call that stores it. */
     private Call nextStore(int length) throws NoSuchAlgorithmException {
         int seed = run.random().nextInt();
-        byte[] document = new byte[length];
-        new Random(seed).nextBytes(document);
-        if (ignoresPadding && length > 0 && document[length - 1] == 0) {
+        if (ignoresPadding && length > 0 && document(length, seed)[length - 1] == 0) {
             return nextStore(length);
         }
+        return storeCall(length, seed);
+    }
+
+    private static byte[] document(int length, int seed) {
+        byte[] document = new byte[length];
+        if (seed != ZEROS) {
+            new Random(seed).nextBytes(document);
+        }
+        return document;
+    }
+
+    private Call storeCall(int length, int seed) throws NoSuchAlgorithmException {
+        byte[] document = document(length, seed);
         allowedDigests.add(describe(
                 Integer.toString(length),
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(document), 0, 4)));
@@ -152,7 +177,8 @@ final class Documents {
         return new Call("store", """
                 {
                     byte[] drawn = new byte[Integer.parseInt("%s")];
-                    new java.util.Random(Integer.parseInt("%s")).nextBytes(drawn);
+                    int seed = Integer.parseInt("%s");
+                    if (seed != 0) new java.util.Random(seed).nextBytes(drawn);
                     store("%s", drawn);
                 }""".formatted(length, seed, path));
     }

@@ -18,6 +18,7 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Ensembles;
+import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.Recovery;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -103,6 +104,18 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
                 "readLatest(…) returns an empty string for a znode whose data is null",
                 "it returned {0}",
                 result);
+    }
+
+    void ordinaryTexts(Case run) throws Exception {
+        OrdinaryData data = run.data();
+        String path = data.freshZnode("price") + "/" + data.name();
+        create(path, "");
+        data.raiseVersion(path);
+        Worker reader = reader(run);
+        for (String text : data.values()) {
+            run.step("another client sets the value {0}", () -> writer.setData(path, text.getBytes(UTF_8), -1), OrdinaryData.quoted(text));
+            reader.expectText(Call.of("readLatest", path), text);
+        }
     }
 
     void lagging(Case run) throws Exception {
