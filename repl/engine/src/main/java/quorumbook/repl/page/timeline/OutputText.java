@@ -115,7 +115,24 @@ public final class OutputText {
         return text.isEmpty() ? location : Message.of("{0}: {1}", location, text);
     }
 
+    /** Truncates the text before the word that does not fit. A word is only cut if more than half of the width would be lost. */
     public static String cut(String text, int width) {
-        return Columns.cut(ForeignText.blanked(text), Math.max(1, width), "…");
+        String whole = ForeignText.blanked(text);
+        if (Columns.of(whole) <= Math.max(1, width)) {
+            return whole;
+        }
+        int limit = Columns.cut(whole, width - 1, "").length();
+        int end = limit;
+        while (isInsideWord(whole, end)) {
+            end--;
+        }
+        return whole.substring(0, end < limit / 2 ? limit : end).replaceFirst(" +$", " ") + "…";
+    }
+
+    /** Words include ids such as {@code order-13} and {@code p1@3-5}. Chinese can be cut anywhere. */
+    static boolean isInsideWord(String text, int index) {
+        return index > 0
+                && index < text.length()
+                && text.substring(index - 1, index + 1).matches("[\\w@-]{2}");
     }
 }

@@ -89,7 +89,7 @@ final class StepColumns {
                             body.stream().skip(1).map(more -> " ".repeat(NUMBER_WIDTH + workerWidth + 2) + more),
                             Stream.of(step.note())
                                     .filter(note -> !note.isEmpty())
-                                    .map(note -> cut("     ^ " + names.apply(note), WIDTH)))
+                                    .map(note -> OutputText.cut("     ^ " + names.apply(note), WIDTH)))
                     .flatMap(texts -> texts)
                     .forEach(text -> lines.add(new Line(step.kind(), role(step), text.stripTrailing())));
         }
@@ -141,20 +141,26 @@ final class StepColumns {
         return body.get(0).split(" {2}", 2)[0];
     }
 
-    /** Wraps the step at the last separator that fits, and drops the separator's space. */
+    /** Wraps the step at the last separator that fits, or else at a space, and drops the separator's space. */
     private List<String> wrapped(Step step, String separator) {
         List<String> lines = new ArrayList<>();
         String rest = (names.apply(step.label()) + "  " + names.apply(step.reply())).strip();
-        int room = Math.min(width, WIDTH - Columns.of(prefix(step)));
+        int room = room(step);
         while (Columns.of(rest) > room && lines.size() + 1 < MAX_LINES_OF_A_STEP) {
             String head = Columns.cut(rest, room, "");
-            int end = head.lastIndexOf(separator) > 0 ? head.lastIndexOf(separator) + 1 : head.length();
+            int found = head.lastIndexOf(head.indexOf(separator, 1) > 0 ? separator : " ");
+            int end = found > 0 ? found + 1 : head.length();
             lines.add(rest.substring(0, end).stripTrailing());
             rest = rest.substring(end).strip();
             room = WIDTH - NUMBER_WIDTH - workerWidth - 2;
         }
         lines.add(withoutItsMiddle(rest, room));
         return lines;
+    }
+
+    /** The width for the first line of the step's text. */
+    private int room(Step step) {
+        return source(step).isEmpty() ? WIDTH - Columns.of(prefix(step)) : width;
     }
 
     /** The step's text, cut to the available width. Cached, because {@link #body} compares each step with all other steps. */
@@ -164,14 +170,17 @@ final class StepColumns {
 
     private List<String> cutToWidth(Step step) {
         String text = names.apply(step.label());
+        if (step.kind() == Kind.SCENARIO || step.kind() == Kind.DISTURBANCE) {
+            return wrapped(step, ", ");
+        }
         if (step.kind() != Kind.REQUEST) {
-            return List.of(cut(text, source(step).isEmpty() ? WIDTH - Columns.of(prefix(step)) : width));
+            return List.of(OutputText.cut(text, room(step)));
         }
         String reply = names.apply(step.reply());
-        String separator = step.text().startsWith("multi ") ? ", " : " \"";
-        if (Columns.of(text) > width && text.contains(separator)) {
-            // Wrap instead of cutting out the middle, which could hide a write's path, or pair a multi's path with the
-            // wrong version.
+        String separator = step.text().startsWith("multi ") ? ", " : text.contains(" WHERE ") ? " WHERE " : " \"";
+        if (Columns.of(text) > width && (text.contains(separator) || !text.contains("/"))) {
+            // Only a path can spare its middle. Any other cut could hide a value or the table of an SQL statement, or
+            // pair a multi's path with the wrong version.
             return wrapped(step, separator);
         }
         String request = shortenRequest(text, reply);
@@ -180,18 +189,16 @@ final class StepColumns {
                 .filter(both -> Columns.of(both) <= width)
                 .map(List::of)
                 .findFirst()
-                .orElse(List.of(request, cut(reply, WIDTH - NUMBER_WIDTH - workerWidth - 2)));
+                .orElse(List.of(request, OutputText.cut(reply, WIDTH - NUMBER_WIDTH - workerWidth - 2)));
     }
 
-    /**
-     * Shortens a request that is too wide, and then also leaves room for a short reply. The spaces around SQL operators are removed first.
-     */
+    /** Shortens a request that is too wide, and then also leaves room for a short reply. */
     private String shortenRequest(String request, String reply) {
         if (Columns.of(request) <= width) {
             return request;
         }
         int replyWidth = Columns.of(reply) <= SHORT_REPLY_WIDTH ? Columns.of(reply) + 2 : 0;
-        return withoutItsMiddle(request.replaceAll(" ([<>=+]+) ", "$1"), width - replyWidth);
+        return withoutItsMiddle(request, width - replyWidth);
     }
 
     /** Shortens a request in the middle, because its end has the znode's name, its sequence number and the watch. */
@@ -199,12 +206,16 @@ final class StepColumns {
         if (Columns.of(request) <= width) {
             return request;
         }
-        String head = cut(request, width / 3);
+        String head = OutputText.cut(request, width / 3);
         int tail = request.length();
         while (Columns.of(head + request.substring(request.offsetByCodePoints(tail, -1))) <= width) {
             tail = request.offsetByCodePoints(tail, -1);
         }
-        return head + request.substring(tail);
+        int start = tail;
+        while (OutputText.isInsideWord(request, start)) {
+            start++;
+        }
+        return head + request.substring(start - tail > width / 3 ? tail : start);
     }
 
     private String source(Step step) {
@@ -236,9 +247,5 @@ final class StepColumns {
 
     private static String padded(String text, int columns) {
         return text + " ".repeat(Math.max(0, columns - Columns.of(text)));
-    }
-
-    private static String cut(String text, int columns) {
-        return Columns.cut(text, columns, "…");
     }
 }

@@ -78,6 +78,25 @@ class CounterexampleTextTest {
     }
 
     @Test
+    void aLongStatementAndALongFaultAreWrappedAndLoseNoWord() {
+        String update = "UPDATE totals SET total = total + 1000, payments = payments + 1 WHERE account = 'ana'";
+        String fault = "the consumer is killed when the committed offsets are 3 (partition 0), 2 (partition 1)";
+        List<Event> steps = List.of(
+                request(update, "", "rows=1"),
+                new Event.Intervened(AT, Event.Intervention.DISTURBANCE, Sentence.of(fault)));
+
+        assertThat(example(Event.CaseOutcome.FAILED, steps).text().replaceAll("\\s+", " "))
+                .contains(update, fault);
+    }
+
+    @Test
+    void aTextIsCutBetweenWordsUnlessOneWordFillsMostOfIt() {
+        assertThat(OutputText.cut("lost order-12 order-13", 21)).isEqualTo("lost order-12 …");
+        assertThat(OutputText.cut("a UnsupportedOperationException", 12)).isEqualTo("a Unsupport…");
+        assertThat(OutputText.cut("这条记录没有被处理", 9)).isEqualTo("这条记录…");
+    }
+
+    @Test
     void aNameThatIsShortenedAgainHasOneEllipsis() {
         assertThat(CounterexampleText.translateAndShortenIds("…0000000005, n-0000000007"))
                 .isEqualTo("…05, n-…07");
