@@ -25,6 +25,7 @@ import quorumbook.repl.attempt.command.Verdicts;
 import quorumbook.repl.page.Page;
 import quorumbook.repl.page.look.DisplayMode;
 import quorumbook.repl.page.look.PageWriter;
+import quorumbook.repl.page.timeline.CounterexampleText;
 import quorumbook.repl.proof.Answer;
 
 /** What {@code /check} shows at the prompt for each recorded wrong answer. */
@@ -57,15 +58,49 @@ class OneScreenTest {
         assertThat(tooLong).hasSizeLessThanOrEqualTo(failures / 10);
     }
 
+    @Test
+    void eachFaultOfASystematicCaseIsOnTheScreenAndOnThePage() throws IOException {
+        for (Answer answer : Answers.sample()) {
+            if (answer.caughtBy().isPresent()) {
+                Report report = withFileNames(answer);
+                Page screen = ScreenVerdict.of(report, any -> List.of(100), NextSteps.DEFAULT, Page.empty());
+                for (String fault : faultsOfFirstFailure(report)) {
+                    assertThat(List.of(screen, Verdicts.page(report)))
+                            .as(answer.id())
+                            .allSatisfy(page -> assertThat(page.plainText())
+                                    .containsIgnoringWhitespaces("!  ... " + fault));
+                }
+            }
+        }
+    }
+
+    private static List<String> faultsOfFirstFailure(Report report) {
+        return report.judged().stream()
+                .map(Report.Judged::verdict)
+                .filter(Verdict.Fail.class::isInstance)
+                .limit(1)
+                .flatMap(fail -> Counterexample.at(report.history(), ((Verdict.Fail) fail).events()).stream())
+                .filter(example -> !example.isWalk())
+                .flatMap(example -> example.steps().stream())
+                .filter(step -> step.kind() == Counterexample.Kind.DISTURBANCE)
+                .map(step -> CounterexampleText.translateAndShortenIds(step.text()))
+                .distinct()
+                .toList();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
+                "kafka/database-offsets/rolls-back-without-seeking | skipped the record with key ana and value 1000",
                 "kafka/dead-letters/swallows-an-error-in-a-retry | >    report(\"permanent error\", pay-p1-3 #2)",
+                "kafka/rebalances/commits-before-the-work | ... member 1 is killed during this report",
+                "zookeeper/scheduler-take-over/leads-when-its-predecessor-goes | ... the session of master 2 expires",
                 "kafka/rebalances/commits-partitions-that-have-moved | ^ member 1 lost p",
                 "kafka/rebalances/commits-partitions-that-have-moved | member 1: consume(",
                 "zookeeper/missed-events/loses-a-wake-up | in Semaphore.acquire",
                 "zookeeper/missed-events/loses-a-wake-up | ^ no getChildren follows",
+                "zookeeper/naming/persistent-entries | ^ this znode is persistent",
                 "zookeeper/membership/rejoins-after-leaving | joined again after it had left"
             })
     void theFirstScreenNamesTheMistake(String id, String mistake) throws IOException {

@@ -73,6 +73,12 @@ public record Headline(String text, boolean showsExpected) {
             Map.entry(
                     quorumbook.labs.search.Causes.JOINS_AFTER_LEAVING,
                     "The member {0} joined again after it had left."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.PERSISTENT_ZNODE,
+                    "The znode of {0} is persistent, so it outlived the session."),
+            Map.entry(
+                    quorumbook.labs.search.Causes.SKIPPED_AFTER_ROLLBACK,
+                    "After a rollback, your code skipped the record with key {0} and value {1}."),
             Map.entry(CommitRules.NO_RECORD_PROCESSED_TWICE, "Your code processed some records twice."),
             Map.entry(
                     BusyMember.EXPECT_ALL_PARTITIONS_ASSIGNED,

@@ -10,6 +10,7 @@ public final class Causes {
             "{3} lost p{0} to {4}, but moves its offset back from {1} to {2}";
     public static final String IGNORED_HANDLER_ERROR = "the handler throws for {0}, and no retry or send of it follows";
     public static final String IGNORED_COMMIT_FAILURE = "this commit fails, but the processing goes on";
+    public static final String SKIPPED_AFTER_ROLLBACK = "the sum for {0} lacks {1}, and that record is not polled again";
 
     public static final String IGNORED_EXPIRY = "an expired client stays closed, and its watches are gone";
     public static final String IGNORED_EVENT = "your program does nothing after this event";
@@ -20,6 +21,7 @@ public final class Causes {
 
     public static final String MISSING_LISTING = "no getChildren follows, so the result keeps the list of request {0}";
     public static final String JOINS_AFTER_LEAVING = "{0} has left the group, and this makes it a member again";
+    public static final String PERSISTENT_ZNODE = "this znode is persistent, so it outlives the session of {0}";
 
     /** A headline for this template may use {1} for the worker's name. */
     public static final String SECOND_CREATE = "request {0} was applied, so this creates a second znode";

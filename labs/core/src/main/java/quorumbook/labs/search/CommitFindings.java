@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
-/** Finds the offset commit that caused a case to fail, by making the consumer group's offsets wrong. */
+/** Finds the commit or rollback that caused a case to fail, by making a consumer skip or repeat records. */
 final class CommitFindings {
     private final List<Step> steps;
     private final FailureValues values;
@@ -33,12 +34,33 @@ final class CommitFindings {
         }
     }
 
-    Optional<Cause> cause() {
+    Optional<Cause> cause(List<Write> writes) {
         return commitOutsideTransaction()
                 .or(this::commitPastLostRecord)
                 .or(this::commitRewindingOverProcessedRecord)
                 .or(this::ignoredCommitFailure)
-                .or(this::commitOmittingProcessedRecord);
+                .or(this::commitOmittingProcessedRecord)
+                .or(() -> writes.stream()
+                        .filter(write -> write.kind() == Write.Kind.RECORD && values.lacks(write.key(), write.value()))
+                        .flatMap(lost -> rollbackThatSkips(lost).stream())
+                        .findFirst());
+    }
+
+    /** Finds the only rollback of the batch in which the record was polled for the last time. */
+    private Optional<Cause> rollbackThatSkips(Write lost) {
+        int poll = IntStream.range(0, steps.size())
+                .filter(index -> Dependencies.records(steps.get(index), "poll").stream()
+                        .anyMatch(item -> item.offset() == lost.number()
+                                && lost.target().equals(item.topic() + "-" + item.partition())))
+                .reduce(-1, Math::max);
+        int[] rollbacks = IntStream.range(poll + 1, poll < 0 ? 0 : steps.size())
+                .filter(index -> steps.get(index).worker().equals(steps.get(poll).worker()))
+                .takeWhile(index -> !steps.get(index).isCallOf("poll"))
+                .filter(index -> steps.get(index).text().equals("ROLLBACK"))
+                .toArray();
+        return rollbacks.length == 1
+                ? Optional.of(new Cause(rollbacks[0], Texts.of(Causes.SKIPPED_AFTER_ROLLBACK, lost.key(), lost.value())))
+                : Optional.empty();
     }
 
     /** Finds a commit outside a transaction that follows a failed send. Without a failed send, such a commit does no harm by itself. */

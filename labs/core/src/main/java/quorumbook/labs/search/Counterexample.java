@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.History;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.SourceLine;
 import quorumbook.labs.text.Texts;
@@ -13,13 +14,19 @@ import quorumbook.labs.text.Texts;
 /**
  * The timeline of the case in which a fault search found a failure: numbered requests with their replies, calls of Kafka clients, and the
  * events between them. All displays of a failing case use this record.
+ *
+ * @param isWalk whether the case is a random walk, which can have more faults than a screen has rows
  */
-public record Counterexample(List<Step> steps) {
+public record Counterexample(List<Step> steps, boolean isWalk) {
     private static final int MIN_REQUESTS_OF_LOOP = 100;
     private static final List<String> HANDLER_ERRORS = List.of(Commit.TRANSIENT_ERROR, Commit.PERMANENT_ERROR);
 
     public Counterexample {
         steps = List.copyOf(steps);
+    }
+
+    public Counterexample(List<Step> steps) {
+        this(steps, false);
     }
 
     public enum Kind {
@@ -136,12 +143,22 @@ public record Counterexample(List<Step> steps) {
                 Event end = events.get(last);
                 ClientCalls calls = new ClientCalls(history, search.at(), end.at());
                 List<Step> steps = Steps.of(events.subList(index + 1, last + 1), calls, CausalOrder.of(history));
-                return Optional.of(new Counterexample(
-                                Findings.addTo(ThreadRaces.addTo(DefaultWatcher.addTo(steps), end, calls), end, calls)))
-                        .filter(example -> !example.steps.isEmpty());
+                List<Step> marked = Findings.addTo(
+                        ThreadRaces.addTo(DefaultWatcher.addTo(steps), end, calls), end, calls, writes(history, end));
+                boolean isWalk = search.cases().stream()
+                        .anyMatch(each -> each.outcome() == Event.CaseOutcome.FAILED
+                                && each.id().startsWith("walk "));
+                return marked.isEmpty() ? Optional.empty() : Optional.of(new Counterexample(marked, isWalk));
             }
         }
         return Optional.empty();
+    }
+
+    private static List<Write> writes(History history, Event failure) {
+        return history.all(Event.WritesSeen.class).stream()
+                .filter(seen -> seen.at().equals(failure.at()))
+                .flatMap(seen -> seen.writes().stream())
+                .toList();
     }
 
     public Optional<Step> cause() {
@@ -205,8 +222,11 @@ public record Counterexample(List<Step> steps) {
         return cause().stream().allMatch(Findings::isIgnoredEvent) && !hasReported && requests < MIN_REQUESTS_OF_LOOP;
     }
 
-    /** Shortens the counterexample to at most {@code rows} steps. It keeps the highlighted step and each change of the fault, even if they do not fit. */
+    /**
+     * Shortens the counterexample to at most {@code rows} steps. It keeps the highlighted step and, unless the case is a walk, its faults,
+     * even if they do not fit.
+     */
     public Counterexample shortenedTo(int rows) {
-        return steps.size() <= rows ? this : new Counterexample(Shortening.of(steps, rows));
+        return new Counterexample(Shortening.of(this, rows), isWalk);
     }
 }

@@ -2,6 +2,7 @@ package quorumbook.labs.search;
 
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,6 +56,20 @@ record FailureValues(String expected, String actual) {
 
     boolean isActual(String value) {
         return count(actual, value) > 0;
+    }
+
+    boolean isOnlyActual(String value) {
+        return isActual(value) && !isExpected(value);
+    }
+
+    /** Whether the key's number is too low by this amount, as by 10 if {@code a=15} is expected and {@code a=5} is actual. */
+    boolean lacks(String key, String amount) {
+        Pattern entry = Pattern.compile("(?<![\\w-])" + Pattern.quote(key) + "=(-?\\d{1,18})\\b");
+        Matcher right = entry.matcher(expected);
+        Matcher found = entry.matcher(actual);
+        return right.find()
+                && found.find()
+                && amount.equals(Long.toString(Long.parseLong(right.group(1)) - Long.parseLong(found.group(1))));
     }
 
     /** Whether the value occurs more often in the actual text than in the expected one. */

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.search.Counterexample.Kind;
 import quorumbook.labs.search.Counterexample.Role;
 import quorumbook.labs.search.Counterexample.Step;
@@ -36,14 +37,14 @@ final class Findings {
         this.calls = calls;
     }
 
-    static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls) {
+    static List<Step> addTo(List<Step> steps, Event failure, ClientCalls calls, List<Write> writes) {
         Findings findings = new Findings(steps, FailureValues.of(failure), calls);
         // If the calls are not linearizable, the failure does not list missing or surplus values, so no cause is
         // searched.
         boolean isNotLinearizable = ConflictingCalls.areCauseOf(failure);
         return findings.refusedSetting(failure)
                 .map(List::of)
-                .orElseGet(() -> findings.marked(isNotLinearizable ? Optional.empty() : findings.cause(failure)));
+                .orElseGet(() -> findings.marked(isNotLinearizable ? Optional.empty() : findings.cause(failure, writes)));
     }
 
     /**
@@ -74,13 +75,13 @@ final class Findings {
                 .findFirst();
     }
 
-    private Optional<Cause> cause(Event failure) {
+    private Optional<Cause> cause(Event failure, List<Write> writes) {
         return new CommitFindings(steps, values, calls)
-                .cause()
+                .cause(writes)
                 .or(() -> ThreadRaces.cause(steps, failure))
                 .or(this::repeatedSend)
                 .or(this::missingRead)
-                .or(new ZnodeFindings(steps, values, failure)::cause)
+                .or(new ZnodeFindings(steps, values, failure, writes)::cause)
                 .or(() -> ignoredExpiry(failure))
                 .or(() -> ignoredDeletion(failure));
     }

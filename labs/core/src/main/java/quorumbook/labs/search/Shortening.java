@@ -1,12 +1,17 @@
 package quorumbook.labs.search;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Sentence;
 import quorumbook.labs.search.Counterexample.Kind;
@@ -15,71 +20,141 @@ import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
-/** Shortens a failing case's timeline: merges repeated steps, and then keeps the steps with the most {@link Relevance}. */
+/** Shortens a failing case's timeline: folds loops, merges runs of records, and then keeps the steps with the most {@link Relevance}. */
 final class Shortening {
-    private static final int MIN_REPEATS = 3;
+    private static final int MIN_FOLDED_STEPS = 3;
+    private static final int MAX_LOOP_LENGTH = 8;
+
+    /** A run of this many records is merged even if the page has room for it. */
+    private static final int LONG_RUN = 6;
 
     /** More steps are tried than there are rows: a step that needs an extra "n more steps" row may not fit, while a later step does. */
     private static final int CANDIDATES_PER_ROW = 4;
 
-    private final List<Step> steps;
+    /** The steps that are shown even if they do not fit. */
+    private final Set<Step> required = new HashSet<>();
 
-    private Shortening(List<Step> steps) {
-        this.steps = steps;
+    /** For each row that stands for several steps, these steps. */
+    private final Map<Step, List<Step>> replaced = new HashMap<>();
+
+    private List<Step> steps;
+
+    private Shortening(Counterexample example) {
+        this.steps = example.steps();
+        example.highlighted().ifPresent(required::add);
+        required.addAll(changesOfError());
+        if (!example.isWalk()) {
+            required.addAll(faults());
+        }
     }
 
-    static List<Step> of(List<Step> steps, int rows) {
-        List<Step> merged = withRunsMerged(steps);
-        return merged.size() <= rows ? merged : new Shortening(merged).choose(rows);
+    static List<Step> of(Counterexample example, int rows) {
+        return new Shortening(example).to(rows);
     }
 
-    private static List<Step> withRunsMerged(List<Step> steps) {
-        List<Step> merged = new ArrayList<>();
+    private List<Step> to(int rows) {
+        steps = withLoopsFolded();
+        steps = withRunsMerged(withRunsMerged(LONG_RUN).size() <= rows ? LONG_RUN : 2);
+        return steps.size() <= rows ? steps : choose(rows);
+    }
+
+    /**
+     * The disturbances or, if there are none, the scenario's steps that interrupt a worker. Of three or more equal ones, only the last,
+     * because a fault can be repeated dozens of times.
+     */
+    private List<Step> faults() {
+        Dependencies dependencies = new Dependencies(steps);
+        boolean isDisturbed = steps.stream().anyMatch(step -> step.kind() == Kind.DISTURBANCE);
+        Map<String, List<Step>> byText = IntStream.range(0, steps.size())
+                .filter(index ->
+                        isDisturbed ? steps.get(index).kind() == Kind.DISTURBANCE : dependencies.interruptsAWorker(index))
+                .mapToObj(steps::get)
+                .collect(Collectors.groupingBy(Step::text));
+        return byText.values().stream()
+                .flatMap(equal -> equal.stream().skip(equal.size() > 2 ? equal.size() - 1 : 0))
+                .toList();
+    }
+
+    /** Keeps the first round of each loop, and replaces the rounds that equal it with one row. */
+    private List<Step> withLoopsFolded() {
+        List<Step> shown = new ArrayList<>();
+        int next = 0;
+        while (next < steps.size()) {
+            shown.add(steps.get(next++));
+            for (int length = 1; length <= Math.min(MAX_LOOP_LENGTH, next); length++) {
+                int rounds = repeatedRounds(next, length);
+                if (rounds > 1 && rounds * length >= MIN_FOLDED_STEPS) {
+                    String text = length == 1
+                            ? Texts.of("(the same {0} more times)", rounds)
+                            : Texts.of("(a loop of {0} steps runs {1} more times)", length, rounds);
+                    List<Step> folded = steps.subList(next, next + rounds * length);
+                    shown.add(replacing(folded, Step.of(Kind.GAP, folded.get(0).event(), "", text)));
+                    next += folded.size();
+                    break;
+                }
+            }
+        }
+        return shown;
+    }
+
+    /** How often the {@code length} steps before that index are repeated from there on. */
+    private int repeatedRounds(int from, int length) {
+        int to = from;
+        while (to < steps.size()
+                && canBeMerged(steps.get(to), steps.get(to - length))
+                && steps.get(to).text().equals(steps.get(to - length).text())
+                && steps.get(to).reply().equals(steps.get(to - length).reply())) {
+            to++;
+        }
+        return (to - from) / length;
+    }
+
+    private List<Step> withRunsMerged(int minLength) {
+        List<Step> shown = new ArrayList<>();
         int from = 0;
         while (from < steps.size()) {
+            Step first = steps.get(from);
             int to = from + 1;
-            while (to < steps.size() && areAlike(steps.get(from), steps.get(to))) {
+            while (to < steps.size() && continuesRun(first, to)) {
                 to++;
             }
-            merged.addAll(merged(steps.subList(from, to)));
+            List<Step> run = steps.subList(from, to);
+            if (run.size() < minLength) {
+                shown.addAll(run);
+            } else {
+                shown.add(replacing(run, first.withText(Texts.of("{0} and {1} more", first.text(), run.size() - 1))));
+            }
             from = to;
         }
-        return merged;
+        return shown;
     }
 
-    private static List<Step> merged(List<Step> run) {
-        Step first = run.get(0);
-        int more = run.size() - 1;
-        if (!isComparedByText(first)) {
-            return List.of(more == 0 ? first : first.withText(Texts.of("{0} and {1} more", first.text(), more)));
-        }
-        return more < MIN_REPEATS
-                ? run
-                : List.of(first, Step.of(Kind.GAP, first.event(), "", Texts.of("(the same {0} more times)", more)));
-    }
-
-    private static boolean areAlike(Step first, Step next) {
+    /** The step before a disturbance has its own row, because the disturbance refers to it, as in "during this report". */
+    private boolean continuesRun(Step first, int index) {
+        Step next = steps.get(index);
         return first.role() == Role.NONE
-                && next.role() == Role.NONE
-                && first.worker().equals(next.worker())
-                && first.thread().equals(next.thread())
-                && first.source().equals(next.source())
+                && canBeMerged(next, first)
                 && mergeKey(first).isPresent()
-                && mergeKey(first).equals(mergeKey(next));
+                && mergeKey(first).equals(mergeKey(next))
+                && (index + 1 == steps.size() || steps.get(index + 1).kind() != Kind.DISTURBANCE);
     }
 
-    private static boolean isComparedByText(Step step) {
-        return step.kind() == Kind.REQUEST
-                || (step.event() instanceof Event.ClientCalled event
-                        && !event.call().isAnyOf("send"));
+    private boolean canBeMerged(Step step, Step earlier) {
+        return step.role() == Role.NONE
+                && step.worker().equals(earlier.worker())
+                && step.thread().equals(earlier.thread())
+                && step.source().equals(earlier.source())
+                && !required.contains(step);
+    }
+
+    private Step replacing(List<Step> originals, Step row) {
+        replaced.put(row, originals);
+        return row;
     }
 
     /** The key by which consecutive steps are merged. Empty for steps that must be shown individually. */
     private static Optional<String> mergeKey(Step step) {
-        if (isComparedByText(step)) {
-            return Optional.of(step.text() + " " + step.reply());
-        }
-        if (step.event() instanceof Event.ClientCalled event) {
+        if (step.event() instanceof Event.ClientCalled event && step.isCallOf("send")) {
             return Optional.of(
                     step.at().equals(event.at()) ? "send" : event.call().errorType());
         }
@@ -89,9 +164,13 @@ final class Shortening {
     }
 
     private List<Step> choose(int rows) {
-        NavigableSet<Integer> keptIndices = changesOfFault();
-        new Counterexample(steps).highlighted().map(steps::indexOf).ifPresent(keptIndices::add);
-        for (int index : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
+        NavigableSet<Integer> keptIndices = IntStream.range(0, steps.size())
+                .filter(index -> required.contains(steps.get(index)))
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (int nearest : Relevance.nearest(steps, CANDIDATES_PER_ROW * rows)) {
+            // A loop's row means nothing without the step above it.
+            int index = steps.get(nearest).kind() == Kind.GAP ? nearest - 1 : nearest;
             if (keptIndices.add(index)
                     && keptIndices.size() > 1
                     && withGaps(keptIndices).size() > rows) {
@@ -101,32 +180,20 @@ final class Shortening {
         return withGaps(keptIndices);
     }
 
-    /**
-     * The steps at which a record fails with another error than before, and the last one at which a repeated disturbance gives way to
-     * another. Disturbances that do not repeat are left to {@link Relevance}, because a walk has too many of them.
-     */
-    private NavigableSet<Integer> changesOfFault() {
-        Map<String, Integer> changes = new HashMap<>();
+    /** For each record, the last step at which it fails with another error than before. */
+    private Collection<Step> changesOfError() {
+        Map<String, Step> changes = new HashMap<>();
         Map<String, String> errors = new HashMap<>();
-        String disturbance = "";
-        boolean isRepeated = false;
-        for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
+        for (Step step : steps) {
             if (step.event() instanceof Event.Reported error
                     && step.failingRecord().isPresent()) {
                 String before = errors.put(step.failingRecord().get(), error.what());
                 if (before != null && !before.equals(error.what())) {
-                    changes.put(step.failingRecord().get(), index);
+                    changes.put(step.failingRecord().get(), step);
                 }
-            } else if (step.kind() == Kind.DISTURBANCE) {
-                if (isRepeated && !step.text().equals(disturbance)) {
-                    changes.put("", index);
-                }
-                isRepeated = step.text().equals(disturbance);
-                disturbance = step.text();
             }
         }
-        return new TreeSet<>(changes.values());
+        return changes.values();
     }
 
     private List<Step> withGaps(NavigableSet<Integer> keptIndices) {
@@ -146,7 +213,10 @@ final class Shortening {
     }
 
     /** The row that replaces skipped steps. If one worker made them all, the row names it, to show that other workers were idle. */
-    private Step gap(List<Step> skipped) {
+    private Step gap(List<Step> rows) {
+        List<Step> skipped = rows.stream()
+                .flatMap(row -> replaced.getOrDefault(row, List.of(row)).stream())
+                .toList();
         String worker = skipped.get(0).worker();
         if (!worker.isEmpty()
                 && skipped.stream().allMatch(step -> step.worker().equals(worker))

@@ -9,12 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Waited;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.search.Counterexample.Step;
 import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
+import quorumbook.labs.text.WorkerNames;
 
 /** Finds the ZooKeeper request that caused a case to fail, by leaving a wrong znode, value or watch. */
-record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
+record ZnodeFindings(List<Step> steps, FailureValues values, Event failure, List<Write> writes) {
     private static final Pattern SEQUENCE_NUMBER = Pattern.compile("\\d{10}$");
     private static final Pattern WRITTEN_DATA = Pattern.compile("\"(.+)\" v(-?\\d+)");
 
@@ -34,7 +36,10 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
             return Optional.empty();
         }
         return switch (request.operation()) {
-            case "create" -> secondCreate(index, request).or(() -> createAfterLeaving(index, request));
+            case "create" ->
+                secondCreate(index, request)
+                        .or(() -> createAfterLeaving(index, request))
+                        .or(() -> persistentCreate(request));
             case "exists" -> watchOfADeletedZnode(index, request);
             case "setData" -> writeAfterAnOutdatedRead(index, request);
             default -> Optional.empty();
@@ -70,6 +75,28 @@ record ZnodeFindings(List<Step> steps, FailureValues values, Event failure) {
         return leave >= 0 && index > (delete < 0 ? leave : delete) && isLastWrite && values.isSurplus(create.worker())
                 ? Optional.of(Texts.of(Causes.JOINS_AFTER_LEAVING, create.worker()))
                 : Optional.empty();
+    }
+
+    /** Most znodes are rightly persistent. So the create is only blamed if its worker's end is all that should have changed a result. */
+    private Optional<String> persistentCreate(Event.Requested create) {
+        boolean hasEnded = writes.stream()
+                .anyMatch(write ->
+                        write.kind() == Write.Kind.END_SESSION && write.client().equals(create.worker()));
+        boolean isLastChange = steps.stream()
+                .filter(step -> step.event() instanceof Event.Intervened)
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.text().contains(create.worker()))
+                .isPresent();
+        if (!hasEnded || !isLastChange || !create.ok() || !(failure instanceof Event.Awaited)) {
+            return Optional.empty();
+        }
+        String path = ZnodeEvidence.writeOf(create).orElseThrow().target();
+        return writes.stream()
+                .filter(write -> write.target().equals(path))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.kind() == Write.Kind.CREATE)
+                .filter(last -> values.isOnlyActual(create.reply()) || values.isOnlyActual(last.value()))
+                .map(last -> Texts.of(Causes.PERSISTENT_ZNODE, WorkerNames.translatable(create.worker())));
     }
 
     /** The event is the cause if the worker's result still has the children of its last listing, and other children are expected. */

@@ -39,6 +39,10 @@
  *   <li>A failed {@code commitSync}, if the worker's next step processes a record that the failure names, and that is processed
  *       again.
  *   <li>The last commit, if the failure has its offset as the actual value, and the record at that offset was processed.
+ *   <li>The only {@code ROLLBACK} in the batch of a record's last poll, if the failure's number for the record's key is too low
+ *       by the record's value.
+ *   <li>The {@code create} of a persistent znode that nobody changed, if its worker's session has ended, the scenario's last
+ *       step names that worker, and a result still has the znode's name or data.
  *   <li>A second {@code create}, if the reply to the first was lost, and the failure has both sequence numbers.
  *   <li>An {@code exists} with a watch, if it is the worker's last request, its sequential znode is gone, and a timeout names
  *       that znode.
@@ -57,8 +61,17 @@
  * <p>A worker's steps name their threads if two reports overlap, or if a thread acts between two steps of another one, on the
  * same znode, with the same kind of report or with the same method of a Kafka client.
  *
- * <p>A shortened example keeps the steps nearest to the failure, by one rule for all exercises. It starts from the marked step,
- * the writes and calls that the failure's arguments name, the last error, the faults and the end. From there it follows
+ * <p>In the terminal, a loop of up to eight steps is shown once, with the number of its further rounds, and a long run of sends
+ * or processed records takes one row. These steps are always shown, even if they do not fit:
+ *
+ * <ul>
+ *   <li>The marked step, and the last step at which a record's error changes.
+ *   <li>The faults, unless the case is a walk. They are its disturbances or, if it has none, the scenario's steps that name a
+ *       worker that has already acted. Of three or more equal faults, this covers only the last.
+ * </ul>
+ *
+ * <p>The other rows go to the steps nearest to the failure, by one rule for all exercises. It starts from the marked step, the
+ * writes and calls that the failure's arguments name, the last error, the faults and the end. From there it follows
  * neighbouring steps and these dependencies:
  *
  * <ul>

@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import quorumbook.labs.history.Event;
 import quorumbook.labs.history.Given;
 import quorumbook.labs.history.History;
 import quorumbook.labs.history.Sentence;
+import quorumbook.labs.observe.Write;
 import quorumbook.labs.output.Caller;
 import quorumbook.labs.output.ClientCall;
 import quorumbook.labs.output.ClientSettings;
@@ -343,7 +346,7 @@ class CounterexampleTest {
     }
 
     @Test
-    void theStepsAtWhichAFaultChangesAreNeverFoldedAway() {
+    void theFaultsAndTheStepAtWhichAnErrorChangesAreNeverFoldedAway() {
         handlerThrows(Commit.TRANSIENT_ERROR, "r3 #1");
         otherReads();
         handlerThrows(Commit.PERMANENT_ERROR, "r3 #2");
@@ -355,7 +358,73 @@ class CounterexampleTest {
 
         assertThat(failWith("x", "y").shortenedTo(3).steps())
                 .extracting(Step::text)
-                .contains("report(\"permanent error\", r3 #2)", "a request is lost");
+                .containsSubsequence(
+                        "report(\"permanent error\", r3 #2)",
+                        "a reply is lost",
+                        "a reply is lost",
+                        "a request is lost",
+                        "b joins",
+                        "c joins");
+    }
+
+    @Test
+    void aWalkFoldsTheFaultsThatDoNotFit() {
+        events.set(
+                0, new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("walk 7", Event.CaseOutcome.FAILED))));
+        for (int worker = 0; worker < 20; worker++) {
+            events.add(new Event.Intervened(next(), Event.Intervention.DISTURBANCE, Sentence.of("w{0} dies", worker)));
+        }
+
+        assertThat(failWith("x", "y").shortenedTo(5).steps()).hasSize(5);
+    }
+
+    @Test
+    void aLoopIsShownOnceEvenIfAllItsRoundsWouldFit() {
+        for (int round = 0; round < 4; round++) {
+            request("a", "getChildren", "/g", "", "[x]");
+            request("a", "exists", "/g/x", "", "found v0");
+        }
+        request("a", "getChildren", "/g", "", "[]");
+
+        assertThat(failWith("1", "2").shortenedTo(24).steps())
+                .extracting(Step::text)
+                .containsExactly(
+                        "getChildren /g", "exists /g/x", "(a loop of 2 steps runs 3 more times)", "getChildren /g");
+    }
+
+    private Counterexample failAfter(String expected, String actual, Write... writes) {
+        Instant end = next();
+        diagnostics.add(new Event.WritesSeen(end, List.of(), List.of(writes)));
+        return failAt(new Event.Awaited(end, "b", "the result", expected, actual, Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CREATE, w1 is killed, true",
+        "CREATE_EPHEMERAL, w1 is killed, false",
+        "CREATE, another client withdraws x, false"
+    })
+    void aCreateIsMarkedOnlyIfItsZnodeIsPersistentAndShouldHaveGoneWithItsWorker(
+            Write.Kind kind, String lastStep, boolean isMarked) {
+        request("w1", "create", "/g/x", "", "x");
+        events.add(new Event.Intervened(next(), Event.Intervention.SCENARIO, Sentence.of(lastStep)));
+        Write create = new Write(Instant.EPOCH, kind, "w1", "/g/x", 0, "", "");
+        Write end = new Write(Instant.EPOCH, Write.Kind.END_SESSION, "w1", "", 0, "", "");
+
+        assertThat(failAfter("[]", "[x]", create, end).cause().isPresent()).isEqualTo(isMarked);
+    }
+
+    @Test
+    void aRollbackIsMarkedOnlyIfItsRecordIsMissingFromASumAndIsNotPolledAgain() {
+        Write payment = new Write(Instant.EPOCH, Write.Kind.RECORD, "", "orders-0", 3, "ana", "10");
+        poll("a", 3, "10");
+        request("a", "ROLLBACK", "", "", "ok");
+        assertThat(failAfter("ana=15", "ana=5", payment).cause().map(Step::text))
+                .contains("ROLLBACK");
+        assertThat(failAfter("ana=15", "ana=25", payment).cause()).isEmpty();
+
+        poll("a", 3, "10");
+        assertThat(failAfter("ana=15", "ana=5", payment).cause()).isEmpty();
     }
 
     @Test

@@ -32,12 +32,17 @@ public record CounterexampleText(List<Line> lines, List<Quote> quotes) {
                 CallBars.ofFailure(history, failureIndices).map(CallBars::lines).orElse(List.of());
         int remainingRows = rows - callChart.size();
         Optional<StepColumns> steps = Counterexample.at(history, failureIndices)
-                .filter(example -> callChart.isEmpty() || remainingRows >= MIN_ROWS_ABOVE_CALL_CHART)
+                .filter(example ->
+                        callChart.isEmpty() || remainingRows >= MIN_ROWS_ABOVE_CALL_CHART || mustShowFaults(example))
                 .map(example -> fitToRows(example, remainingRows));
         return new CounterexampleText(
                 Stream.concat(steps.stream().flatMap(columns -> columns.lines().stream()), callChart.stream())
                         .toList(),
                 steps.map(StepColumns::quotes).orElse(List.of()));
+    }
+
+    private static boolean mustShowFaults(Counterexample example) {
+        return !example.isWalk() && example.steps().stream().anyMatch(step -> step.kind() == Kind.DISTURBANCE);
     }
 
     /** Reduces the number of steps until they fit in {@code rows} lines. A step may take several lines. */
