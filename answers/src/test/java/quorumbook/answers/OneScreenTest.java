@@ -98,6 +98,7 @@ class OneScreenTest {
                 "zookeeper/scheduler-take-over/leads-when-its-predecessor-goes | ... the session of master 2 expires",
                 "kafka/rebalances/commits-partitions-that-have-moved | ^ member 1 lost p",
                 "kafka/rebalances/commits-partitions-that-have-moved | member 1: consume(",
+                "kafka/share-groups/rejects-after-any-error | >    acknowledge task-0 reject",
                 "zookeeper/missed-events/loses-a-wake-up | in Semaphore.acquire",
                 "zookeeper/missed-events/loses-a-wake-up | ^ no getChildren follows",
                 "zookeeper/naming/persistent-entries | ^ this znode is persistent",

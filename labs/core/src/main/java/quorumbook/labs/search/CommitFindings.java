@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import quorumbook.labs.history.Event;
@@ -14,7 +15,7 @@ import quorumbook.labs.search.Findings.Cause;
 import quorumbook.labs.text.Texts;
 import quorumbook.labs.text.WorkerNames;
 
-/** Finds the commit or rollback that caused a case to fail, by making a consumer skip or repeat records. */
+/** Finds the commit, acknowledgement or rollback that caused a case to fail, by making a consumer skip or repeat records. */
 final class CommitFindings {
     private final List<Step> steps;
     private final FailureValues values;
@@ -40,10 +41,29 @@ final class CommitFindings {
                 .or(this::commitRewindingOverProcessedRecord)
                 .or(this::ignoredCommitFailure)
                 .or(this::commitOmittingProcessedRecord)
+                .or(this::acknowledgementOfLostRecord)
                 .or(() -> writes.stream()
                         .filter(write -> write.kind() == Write.Kind.RECORD && values.lacks(write.key(), write.value()))
                         .flatMap(lost -> rollbackThatSkips(lost).stream())
                         .findFirst());
+    }
+
+    /** Finds the {@code acknowledge} by which a share consumer gave up a record that the failure names, before it had finished it. */
+    private Optional<Cause> acknowledgementOfLostRecord() {
+        for (ClientCall.Item item : mismatchedRecords()) {
+            int end = completedReports(item).findFirst().orElse(steps.size());
+            Set<String> texts = Set.of(item.value() + " accept", item.value() + " reject");
+            for (int index = 0; index < end && steps.get(index).failingRecord().isEmpty(); index++) {
+                if (steps.get(index).event() instanceof Event.ClientCalled called
+                        && called.call().isAnyOf("acknowledge")
+                        && texts.contains(called.call().details())
+                        && values.isOnlyActual(item.value())
+                        && processedCount(item) < 2) {
+                    return Optional.of(new Cause(index, Texts.of(Causes.ACKNOWLEDGED_UNFINISHED, item.value())));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Finds the only rollback of the batch in which the record was polled for the last time. */

@@ -39,6 +39,8 @@
  *   <li>A failed {@code commitSync}, if the worker's next step processes a record that the failure names, and that is processed
  *       again.
  *   <li>The last commit, if the failure has its offset as the actual value, and the record at that offset was processed.
+ *   <li>A share consumer's {@code acknowledge} that accepts or rejects a record before it was processed, if only the failure's
+ *       actual text names the record, it was processed at most once, and the handler has not thrown before.
  *   <li>The only {@code ROLLBACK} in the batch of a record's last poll, if the failure's number for the record's key is too low
  *       by the record's value.
  *   <li>The {@code create} of a persistent znode that nobody changed, if its worker's session has ended, the scenario's last
