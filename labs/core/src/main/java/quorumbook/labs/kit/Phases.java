@@ -149,10 +149,14 @@ final class Phases {
     private static Sentence shortened(Sentence sentence) {
         return new Sentence(
                 REWORDED.getOrDefault(sentence.template(), sentence.template()),
-                sentence.arguments().stream()
-                        .map(text -> text.length() > MAX_ARGUMENT_LENGTH
-                                ? text.substring(0, MAX_ARGUMENT_LENGTH) + "…"
-                                : text)
-                        .toList());
+                sentence.arguments().stream().map(Phases::cutBetweenWords).toList());
+    }
+
+    private static String cutBetweenWords(String text) {
+        if (text.length() <= MAX_ARGUMENT_LENGTH) {
+            return text;
+        }
+        int space = text.lastIndexOf(' ', MAX_ARGUMENT_LENGTH);
+        return text.substring(0, space > 0 ? space + 1 : MAX_ARGUMENT_LENGTH) + "…";
     }
 }

@@ -55,6 +55,7 @@ final class FakeCases implements CaseExecutor, SearchLog, SearchListener {
     final Map<CaseRun, Duration> running = new LinkedHashMap<>();
     final List<String> history = new ArrayList<>();
     Optional<FailedCase> lastFailure = Optional.empty();
+    List<String> traits = List.of();
     boolean jvmsAreUsed;
     boolean idle;
     IntPredicate retryable = search -> true;
@@ -176,13 +177,14 @@ final class FakeCases implements CaseExecutor, SearchLog, SearchListener {
     }
 
     /** The program reads twice, and once more for each disturbance. */
-    private static Trace trace(Plan plan) {
+    private Trace trace(Plan plan) {
         return new Trace(
                 drawn(plan),
                 IntStream.rangeClosed(1, 2 + plan.injections().size())
                         .mapToObj(occurrence -> new Point("client", "read", occurrence))
                         .map(point -> new Visit(point, List.of(new Injection(point, 0, 3)), Visit.Kind.PLAIN))
-                        .toList());
+                        .toList(),
+                traits);
     }
 
     @Override

@@ -208,7 +208,7 @@ final class ConsumeScenarios {
         holdFirstInABacklog(slowDownFor(Duration.ofSeconds(6)) + 3, 1);
         run.pauseForProgram(Duration.ofMillis(600), "a commit that the program does not wait for arrives");
         service.group.lastReport(firstMember, PROCESSED).ifPresent(service.group::forget);
-        run.step("member 1 is killed during this report", () -> service.crash(firstMember, member -> true));
+        run.faultStep("member 1 is killed during this report", () -> service.crash(firstMember, member -> true));
         service.start("member 2", "b");
         service.awaitAllProcessed();
     }
