@@ -1,0 +1,3 @@
+points: 10
+exercises:
+  zookeeper/java-client: 20

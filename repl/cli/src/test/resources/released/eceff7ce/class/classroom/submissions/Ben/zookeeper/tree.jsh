@@ -1,0 +1,8 @@
+// zookeeper/tree, answered for draw 424987883
+// /answer opened: no
+zk create $root/$stock
+zk set $root/$stock "$crates"
+zk create $root/$stock/$apples $applecount
+zk create $root/$stock/$pears $pearcount
+zk deleteall $root/$old
+// /check: passed

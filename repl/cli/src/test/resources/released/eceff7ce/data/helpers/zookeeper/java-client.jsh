@@ -1,0 +1,1 @@
+int visits = 3;

@@ -1,0 +1,2 @@
+zk create /try
+int visits = 3;
