@@ -110,11 +110,14 @@ public final class Model {
         check.run();
     }
 
-    /** Creates a znode without data, as the shell's {@code create} does. {@code getData} returns null, and the contents have "". */
-    public synchronized void createWithoutData(String name) throws KeeperException, InterruptedException {
-        contents.put(name, "");
-        trial.describe("another client creates {0} without data", name);
-        trial.bench().zooKeeper().create(path(name), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    /** Creates or sets a znode without data, as the shell's {@code create} can. {@code getData} returns null, and the contents have "". */
+    public synchronized void putWithoutData(String name) throws KeeperException, InterruptedException {
+        trial.describe("another client writes {0} without data", name);
+        if (contents.put(name, "") == null) {
+            trial.bench().zooKeeper().create(path(name), null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        } else {
+            trial.bench().zooKeeper().setData(path(name), null, -1);
+        }
     }
 
     /** Lets the random walk create, set and delete these znodes. The walk uses only three values, so that earlier states recur. */

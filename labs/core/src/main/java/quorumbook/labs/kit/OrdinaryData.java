@@ -34,6 +34,10 @@ public final class OrdinaryData {
     private static final int HIGH_SEQUENCE = 998;
 
     private static final int MAX_QUOTED = 60;
+    private static final String NAME_SEPARATORS = ".=,:;|>_+-";
+
+    /** Plain characters that a careless decoder would take for an escape sequence or a placeholder. */
+    private static final String ESCAPES = "\\n%20+$1";
 
     private final Case run;
     private final Set<Trait> excluded;
@@ -92,8 +96,8 @@ public final class OrdinaryData {
         add(values, Trait.LONG_VALUE, word("long".repeat(1_000)));
         add(values, Trait.CHINESE_VALUE, word("绿茶"));
         add(values, Trait.VALUE_WITH_SPACES, " " + String.join(" ", "Green", word("tea")) + " ");
-        add(values, Trait.VALUE_WITH_LINE_BREAK, word("tea\nmilk"));
-        add(values, Trait.VALUE_WITH_SEPARATORS, separated("=,:;|/>'\"\\%$#"));
+        add(values, Trait.VALUE_WITH_LINE_BREAK, word("tea\r\nmilk") + "\n");
+        add(values, Trait.VALUE_WITH_SEPARATORS, separated("=,:;|/>'\"\\%$#") + ESCAPES);
         values.add(word("jam"));
         return values;
     }
@@ -108,9 +112,14 @@ public final class OrdinaryData {
         if (has(Trait.NAMES_IN_TWO_CASES, quoted(first), quoted(word("WEB")))) {
             names.add(word("WEB"));
         }
-        add(names, Trait.CHINESE_NAME, word("北京"));
+        // Each pair would become one name if its unusual characters were replaced.
+        if (has(Trait.CHINESE_NAME, quoted(word("北京")))) {
+            names.addAll(List.of(word("北京"), word("上海")));
+        }
         add(names, Trait.NAME_WITH_SPACE, "shop " + number);
-        add(names, Trait.NAME_WITH_SEPARATORS, separated(".=,:;|>_+-"));
+        if (has(Trait.NAME_WITH_SEPARATORS, quoted(separated(NAME_SEPARATORS)))) {
+            names.addAll(List.of(separated(NAME_SEPARATORS), separated(NAME_SEPARATORS.replace(':', '@'))));
+        }
         if (has(Trait.MANY_NAMES, quoted("n9"), quoted("n10"))) {
             for (int index = 1; index <= MANY_NAMES; index++) {
                 names.add("n" + index);
@@ -129,7 +138,7 @@ public final class OrdinaryData {
         if (has(Trait.NAME_WITH_SPACE, quoted(name + " x"))) {
             name += " x";
         }
-        String separated = name + separated(".=,:;|>_+-");
+        String separated = name + separated(NAME_SEPARATORS);
         return has(Trait.NAME_WITH_SEPARATORS, quoted(separated)) ? separated : name;
     }
 
@@ -241,7 +250,7 @@ public final class OrdinaryData {
             String ends = text.substring(0, MAX_QUOTED / 4) + "…" + text.substring(text.length() - MAX_QUOTED / 4);
             return Message.of("{0} ({1} characters)", quoted(ends), text.length());
         }
-        return '"' + text.replace("\n", "\\n") + '"';
+        return '"' + text.replace("\r", "\\r").replace("\n", "\\n") + '"';
     }
 
     /** Letters of both cases with the separators between them. */

@@ -5,7 +5,6 @@ import static quorumbook.labs.kit.OrdinaryData.quoted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +26,17 @@ import quorumbook.labs.history.Sentence;
 
 /**
  * A fresh topic that is filled with {@link OrdinaryData}. Partition 0 has nearly all records, so that a poll returns similar ones together,
- * and each other partition has one. The last record's value is unique. Not thread-safe: only the scenario's thread uses it.
+ * and each other partition has few. The last record's value is unique. Not thread-safe: only the scenario's thread uses it.
  */
 public final class OrdinaryTopic {
     /** The default of max.poll.records. */
     private static final int POLL = 500;
+
+    /** Past the round numbers of records after which a program might commit. */
+    private static final int MIDDLE_OF_POLL = 270;
+
+    /** More than ten partitions have records, even if one is empty. */
+    private static final int MANY = 13;
 
     /** The offsets then get a fourth digit. */
     private static final int HIGH_OFFSET = 999;
@@ -44,11 +49,17 @@ public final class OrdinaryTopic {
     private final String name;
     private final int partitions;
     private final List<Entry> records = new ArrayList<>();
-    private boolean lastWasInterrupted;
+    private final List<String> crashValues = new ArrayList<>();
+    private final List<String> interrupted = new ArrayList<>();
 
     /** A record of the topic. */
     public record Entry(
             int partition, long offset, @Nullable String key, String value) {}
+
+    /** A topic with three partitions, or with {@link Trait#MANY_PARTITIONS}. */
+    public OrdinaryTopic(Case run, OrdinaryData data) throws Exception {
+        this(run, data, data.has(Trait.MANY_PARTITIONS) ? MANY : 3);
+    }
 
     /** @param data {@link Case#data}, without the traits that the task rules out */
     public OrdinaryTopic(Case run, OrdinaryData data, int partitions) throws Exception {
@@ -56,20 +67,45 @@ public final class OrdinaryTopic {
         this.data = data;
         this.partitions = partitions;
         this.name = Topics.fresh(run, "data", partitions);
-        List<ProducerRecord<String, String>> drawn = draw();
         if (data.has(Trait.HIGH_OFFSETS, HIGH_OFFSET)) {
             writeAndDeleteOldRecords();
         }
+        List<ProducerRecord<String, String>> drawn = drawOtherPartitions();
+        drawn.addAll(drawFirstPartition());
+        // A later commit would correct an offset that the gap has made wrong, so the gap is in the last batch.
         if (data.has(Trait.OFFSET_GAP)) {
-            writeInTransaction(drawn.remove(0));
+            write(drawn.subList(0, drawn.size() - 2));
+            writeInTransaction(drawn.get(drawn.size() - 2));
+            write(drawn.subList(drawn.size() - 1, drawn.size()));
+        } else {
+            write(drawn);
         }
-        write(drawn);
-        records.sort(Comparator.comparingInt(Entry::partition).reversed());
     }
 
-    private List<ProducerRecord<String, String>> draw() {
+    private List<ProducerRecord<String, String>> drawOtherPartitions() {
         List<ProducerRecord<String, String>> drawn = new ArrayList<>();
-        drawn.add(record("ben", "rye"));
+        int filled = partitions > 1 && data.has(Trait.EMPTY_PARTITION) ? partitions - 1 : partitions;
+        // With many partitions, their numbers and their offsets both get a second digit.
+        int each = partitions >= MANY ? MANY : 1;
+        for (int partition = 1; partition < filled; partition++) {
+            for (int offset = 0; offset < each; offset++) {
+                String place = "p" + partition + "x" + offset;
+                drawn.add(new ProducerRecord<>(name, partition, place, data.word("corn-" + place)));
+            }
+        }
+        return drawn;
+    }
+
+    /** The repeated values come after the last crash. Before it, a record that is processed again could hide one that was skipped. */
+    private List<ProducerRecord<String, String>> drawFirstPartition() {
+        List<ProducerRecord<String, String>> drawn = new ArrayList<>(List.of(record("ben", "rye")));
+        if (data.has(Trait.BACKLOG, POLL)) {
+            for (int index = 1; index <= POLL + 3; index++) {
+                drawn.add(new ProducerRecord<>(name, 0, "b" + index, "order" + index));
+            }
+            crashValues.add(drawn.get(MIDDLE_OF_POLL).value());
+        }
+        crashValues.add(drawn.get(drawn.size() - 1).value());
         if (data.has(Trait.SAME_KEY, quoted("cy"))) {
             drawn.addAll(List.of(record("cy", "milk"), record("cy", "soap")));
         }
@@ -86,17 +122,8 @@ public final class OrdinaryTopic {
         if (data.has(Trait.KEY_WITH_SEPARATORS, quoted(key))) {
             drawn.add(record(key, "pea"));
         }
-        if (data.has(Trait.BACKLOG, POLL)) {
-            for (int index = 0; index < POLL + 3; index++) {
-                drawn.add(new ProducerRecord<>(name, 0, "b" + index, "order" + index));
-            }
-        }
         for (String value : data.values()) {
             drawn.add(new ProducerRecord<>(name, 0, "k" + drawn.size(), value));
-        }
-        int filled = partitions > 1 && data.has(Trait.EMPTY_PARTITION) ? partitions - 1 : partitions;
-        for (int partition = 1; partition < filled; partition++) {
-            drawn.add(new ProducerRecord<>(name, partition, "p" + partition, data.word("corn" + partition)));
         }
         return drawn;
     }
@@ -183,7 +210,7 @@ public final class OrdinaryTopic {
         List<String> values = run.evidence().reports(WorkerGroup.PROCESSED).stream()
                 .map(Event.Reported::value)
                 .toList();
-        return lastWasInterrupted ? OrdinaryData.subtract(values, List.of(last().value())) : values;
+        return OrdinaryData.subtract(values, interrupted);
     }
 
     /** Waits until the members have reported each record as processed, so two equal values need two reports. They may repeat records. */
@@ -191,21 +218,32 @@ public final class OrdinaryTopic {
         awaitAll(group, ReportingGroup.ALL_PROCESSED, values(), this::processed);
     }
 
-    /** Starts the call, and kills the member while it processes the {@link #last} record. That record must then be processed again. */
-    public void crashAtLastRecord(WorkerGroup group, Worker member, Call call) throws Exception {
-        String last = last().value();
-        member.holdAt(report ->
-                report.what().equals(WorkerGroup.PROCESSED) && report.value().equals(last));
-        member.start(call);
-        awaitAll(group, ReportingGroup.ALL_PROCESSED, List.of(last), this::processed);
-        run.faultStep(
-                "{0} is killed during this report",
-                () -> {
-                    run.pauseForProgram(Duration.ofMillis(100), "a commit that does not wait arrives");
-                    group.crash(member, any -> true);
-                },
-                member.name());
-        lastWasInterrupted = true;
+    /**
+     * Runs the call in one member after the other, until each record is processed. The first is killed inside a report. With a backlog,
+     * that is in the middle of the first poll, and a second one is killed in the next poll.
+     *
+     * @return the member that is still running
+     */
+    public Worker processWithCrashes(WorkerGroup group, Call call) throws Exception {
+        CommonJvm unused = new CommonJvm(run);
+        for (String value : crashValues) {
+            Worker member = group.member("consumer " + (interrupted.size() + 1))
+                    .holdAt(report -> report.what().equals(WorkerGroup.PROCESSED) && report.value().equals(value));
+            run.step("{0} starts", () -> member.start(call), member.name());
+            awaitAll(group, ReportingGroup.ALL_PROCESSED, List.of(value), this::processed);
+            run.faultStep(
+                    "{0} is killed during this report",
+                    () -> {
+                        run.pauseForProgram(Duration.ofMillis(100), "a commit that does not wait arrives");
+                        group.crash(member, any -> true);
+                    },
+                    member.name());
+            interrupted.add(value);
+        }
+        Worker last = group.member("consumer " + (interrupted.size() + 1));
+        run.step("{0} starts", () -> last.start(call), last.name());
+        awaitProcessed(group);
+        return last;
     }
 
     /**

@@ -23,7 +23,7 @@ public final class RecordHandler {
                     }
                     if (invalid.contains(value)) {
                         report("{2}", value + " #" + attempt);
-                        throw new IllegalArgumentException(value + " is invalid");
+                        throw new IllegalArgumentException({5});
                     }
                     report("{4}", value);
                 }
@@ -38,6 +38,15 @@ public final class RecordHandler {
      * @param failures for each value, the number of attempts per worker that throw {@code UncheckedIOException}
      */
     public static Call failing(List<String> invalid, Map<String, Integer> failures) {
+        return handler(invalid, failures, "value + \" is invalid\"");
+    }
+
+    /** Like {@link #failing}, but the {@code IllegalArgumentException} has no message. */
+    public static Call failingWithoutMessage(List<String> invalid, Map<String, Integer> failures) {
+        return handler(invalid, failures, "");
+    }
+
+    private static Call handler(List<String> invalid, Map<String, Integer> failures, String message) {
         return new Call(
                 "handler",
                 Message.of(
@@ -46,6 +55,6 @@ public final class RecordHandler {
                         Call.literal(failures),
                         PERMANENT_ERROR,
                         TRANSIENT_ERROR,
-                        WorkerGroup.PROCESSED));
+                        WorkerGroup.PROCESSED, message));
     }
 }

@@ -9,16 +9,16 @@ public enum Trait {
     ACCENTED_VALUE("the value {0} has accents and an emoji"),
     LONG_VALUE("a value has thousands of characters"),
     VALUE_WITH_SPACES("a value has spaces, also at its ends"),
-    VALUE_WITH_LINE_BREAK("a value has a line break"),
+    VALUE_WITH_LINE_BREAK("a value has line breaks, also at its end"),
     VALUE_WITH_SEPARATORS("the value {0} has separators"),
 
     /** Of values, and of names. */
     PREFIX("{0} is a prefix of {1}"),
 
     NAMES_IN_TWO_CASES("{0} and {1} differ only in case"),
-    CHINESE_NAME("{0} is in Chinese"),
+    CHINESE_NAME("a name such as {0} is in Chinese"),
     NAME_WITH_SPACE("{0} has a space"),
-    NAME_WITH_SEPARATORS("{0} has separators"),
+    NAME_WITH_SEPARATORS("a name such as {0} has separators"),
     MANY_NAMES("there are more than ten names, such as {0} and {1}"),
 
     ZERO("a number is 0"),
@@ -35,6 +35,7 @@ public enum Trait {
     EMPTY_KEY("a key is empty"),
     KEY_WITH_SEPARATORS("the key {0} has Chinese, a space and separators"),
     EMPTY_PARTITION("the last partition has no records"),
+    MANY_PARTITIONS("the topic has more than ten partitions"),
     HIGH_OFFSETS("old records are deleted, and a partition begins at offset {0}"),
     OFFSET_GAP("an offset in the middle of a partition has no record"),
     BACKLOG("more than {0} records wait, which is more than one poll returns");

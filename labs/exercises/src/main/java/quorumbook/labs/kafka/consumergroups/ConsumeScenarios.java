@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import quorumbook.labs.await.Eventually;
@@ -18,7 +17,6 @@ import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.Message;
-import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 import quorumbook.labs.probe.GroupStatus;
@@ -33,13 +31,13 @@ final class ConsumeScenarios {
     private static final int INITIAL_RECORD_COUNT = 7;
 
     /** Allows for a program that reports its partitions only after each poll, with a poll timeout of ten seconds. */
-    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(12);
+    static final Duration REPORT_TIMEOUT = Duration.ofSeconds(12);
 
     /** A classic member learns of a rebalance within heartbeat.interval.ms, by default 3 s. */
     private static final Duration UNTIL_NEXT_HEARTBEAT = Duration.ofSeconds(4);
 
     /** Includes the start of the new member, which is slow because the members of all parallel cases start at the same time. */
-    private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(40);
+    static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(40);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
     private static final int MAX_SHOWN = 6;
@@ -162,24 +160,6 @@ final class ConsumeScenarios {
                 () -> member.start(Call.of("consume", clicks.topic(), group.id(), protocol)), member.name(), protocol);
     }
 
-    static void ordinaryRecords(Case run) throws Exception {
-        int partitions = run.data().has("the topic has more than ten partitions") ? 12 : ClickTopic.PARTITIONS;
-        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), partitions);
-        WorkerGroup group = new WorkerGroup(run, topic.name());
-        Call consume = Call.of("consume", topic.name(), group.id(), "consumer");
-        topic.crashAtLastRecord(group, group.member("member 1"), consume);
-        Worker successor = group.member("member 2");
-        run.step("{0} starts", () -> successor.start(consume), successor.name());
-        topic.awaitProcessed(group);
-        run.charge(
-                ConsumerGroups.TRACKED,
-                () -> group.await(
-                        "the last report(\"owns\", …) of each member",
-                        IntStream.range(0, partitions).boxed().toList().toString(),
-                        REPORT_TIMEOUT,
-                        () -> reportedPartitions(group, successor)));
-    }
-
     private void join(Worker member) throws Exception {
         start(member);
         awaitStable();
@@ -187,10 +167,12 @@ final class ConsumeScenarios {
 
     /** A consumer with this assignor gets records during a rebalance, when it cannot commit. The lesson does not cover that. */
     static boolean usesCooperativeAssignor(Case run, WorkerGroup group) throws Exception {
-        return run.bench().admin().describeConsumerGroups(List.of(group.id())).all().get().values().stream()
-                .anyMatch(described -> described
-                        .partitionAssignor()
-                        .equals(CooperativeStickyAssignor.COOPERATIVE_STICKY_ASSIGNOR_NAME));
+        return assignor(run, group).equals(CooperativeStickyAssignor.COOPERATIVE_STICKY_ASSIGNOR_NAME);
+    }
+
+    static String assignor(Case run, WorkerGroup group) throws Exception {
+        var groups = run.bench().admin().describeConsumerGroups(List.of(group.id())).all().get();
+        return groups.values().iterator().next().partitionAssignor();
     }
 
     /**

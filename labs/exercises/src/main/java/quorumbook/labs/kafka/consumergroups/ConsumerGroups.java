@@ -81,7 +81,8 @@ public final class ConsumerGroups extends Exercise {
                                         run -> new ClickGroup(run, "classic").moveWhileBusy(BusyMember.Slow.COMMITS))
                                 .startedEarly()
                                 .addedLater(),
-                        PROCESSED.holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords))
+                        PROCESSED.holdsForOrdinaryData("the data is varied", OrdinaryScenarios::records),
+                        TRACKED.holdsForOrdinaryData("a member may own nothing", OrdinaryScenarios::lastPartitionIsLost).startedEarly())
                 .extended(KafkaFaults.searches(
                         run -> new ClickGroup(run, "classic"), run -> new ClickGroup(run, "consumer"))));
     }

@@ -30,10 +30,7 @@ final class OrdinaryScenarios {
         String deadLetters = Topics.fresh(run, "dead", PARTITIONS);
         // The retry makes a program seek, or keep the rest of its batch.
         Call handler = RecordHandler.failing(List.of(), Map.of(topic.last().value(), 1));
-        Call consume = Call.of("consume", topic.name(), deadLetters, group.id(), handler);
-        topic.crashAtLastRecord(group, group.member("consumer 1"), consume);
-        run.step("consumer 2 starts", () -> group.member("consumer 2").start(consume));
-        topic.awaitProcessed(group);
+        topic.processWithCrashes(group, Call.of("consume", topic.name(), deadLetters, group.id(), handler));
         group.awaitCommitted(topic.name(), topic.ends(), Worker.CALL_TIMEOUT, () -> false);
     }
 
@@ -41,7 +38,9 @@ final class OrdinaryScenarios {
         OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), PARTITIONS);
         WorkerGroup group = new WorkerGroup(run, topic.name());
         String deadLetters = Topics.fresh(run, "dead", PARTITIONS);
-        Call handler = RecordHandler.failing(topic.values(), Map.of());
+        Call handler = run.data().has("the handler's exception has no message")
+                ? RecordHandler.failingWithoutMessage(topic.values(), Map.of())
+                : RecordHandler.failing(topic.values(), Map.of());
         group.member("consumer 1").start(Call.of("consume", topic.name(), deadLetters, group.id(), handler));
         List<String> expected = new ArrayList<>();
         for (OrdinaryTopic.Entry record : topic.records()) {

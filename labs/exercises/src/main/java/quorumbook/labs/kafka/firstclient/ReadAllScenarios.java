@@ -120,7 +120,7 @@ final class ReadAllScenarios {
     }
 
     static void ordinaryRecords(Case run) throws Exception {
-        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data());
         Worker consumer = run.worker("consumer");
         List<String> values = topic.values();
         List<String> returned = consumer.callForTexts(Call.of("readAll", topic.name(), topic.name(), values.size()));

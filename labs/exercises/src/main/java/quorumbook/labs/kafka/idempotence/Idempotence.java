@@ -55,7 +55,8 @@ public final class Idempotence extends Exercise {
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),
                                         run -> new PublishScenarios(run).loseAllRequests())
                                 .startedEarly(),
-                        WRITTEN.holdsForOrdinaryData("the data is varied", run -> new PublishScenarios(run).ordinaryValues())));
+                        WRITTEN.holdsForOrdinaryData("the data is varied", run -> new PublishScenarios(run).ordinaryValues()),
+                        NO_GAP.holdsForOrdinaryData("the list may be long", run -> new PublishScenarios(run).longListInAnOutage()).startedEarly()));
     }
 
     @Override

@@ -26,6 +26,7 @@ final class PublishScenarios {
 
     static final String EACH_VALUE = "the topic has one record for each value of the list";
 
+    private static final int LONG_LIST = 1_100;
     private static final Duration REQUIRED_RETRY_PERIOD = Duration.ofMinutes(2);
 
     private final Case run;
@@ -53,9 +54,6 @@ final class PublishScenarios {
     void ordinaryValues() throws Exception {
         OrdinaryData data = run.data();
         List<String> list = new ArrayList<>(data.values());
-        if (data.has("the list has more than 100 values")) {
-            IntStream.range(0, 110).forEach(index -> list.add("pay" + index));
-        }
         if (data.has("the list is empty")) {
             publish(List.of());
         }
@@ -66,6 +64,31 @@ final class PublishScenarios {
         }
         data.expectSame(EACH_VALUE, values, records());
         expectEachOnceInOrder();
+    }
+
+    /** A program that limits its unacknowledged records has to wait only if the list is long. */
+    void longListInAnOutage() throws Exception {
+        if (!run.data().has("a list of more than 1000 values meets an outage")) {
+            return;
+        }
+        beginOutage();
+        IntStream.range(0, LONG_LIST).forEach(index -> values.add("pay" + index));
+        producer.start(publishing("java.util.stream.IntStream.range(0, %d).mapToObj(n -> \"pay\" + n).toList()".formatted(LONG_LIST)));
+        // A program that waits for each record is slow but right, so it gets more time as long as it makes progress.
+        long before = -1;
+        while (producer.end().isEmpty() && acknowledgements() > before && before < LONG_LIST) {
+            before = acknowledgements();
+            producer.awaitEnd(run.bench().patience(), Worker.CALL_TIMEOUT);
+        }
+        producer.awaitReturn();
+        run.data().expectSame(EACH_VALUE, values, records());
+        expectEachOnceInOrder();
+    }
+
+    private void beginOutage() {
+        Outage outage = new Outage();
+        run.disturbAlways(
+                producer, Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
     }
 
     void delayAReply() throws Exception {
@@ -100,10 +123,7 @@ final class PublishScenarios {
     }
 
     void loseAllRequests() throws Exception {
-        Outage outage = new Outage();
-        run.disturbAlways(
-                producer,
-                Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
+        beginOutage();
         publish(3).excuseEarlyReturn().expectEachOnceInOrder();
         List<ClientSettings> producers = producer.kafkaClients().stream()
                 .filter(client -> client.type() == ClientSettings.Type.PRODUCER)
@@ -146,9 +166,12 @@ final class PublishScenarios {
 
     private PublishScenarios publish(List<String> next) throws Exception {
         values.addAll(next);
-        String list = Call.of("java.util.Arrays.asList", next.toArray()).java();
-        producer.call(new Call("publish", Message.of("publish(\"{0}\", new java.util.ArrayList<>({1}))", topic, list)));
+        producer.call(publishing(Call.of("java.util.Arrays.asList", next.toArray()).java()));
         return this;
+    }
+
+    private Call publishing(String list) {
+        return new Call("publish", Message.of("publish(\"{0}\", new java.util.ArrayList<>({1}))", topic, list));
     }
 
     /** Gives the records time to arrive, because only a delayed reply shows reliably that a program returns too early. */

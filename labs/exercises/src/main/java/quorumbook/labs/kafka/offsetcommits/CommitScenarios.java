@@ -209,19 +209,16 @@ final class CommitScenarios {
 
     /** A commit of more than was polled loses records only if there is a backlog, and a crash before its end. */
     static void crashOnOrdinaryRecords(Case run) throws Exception {
-        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data());
         WorkerGroup group = new WorkerGroup(run, topic.name());
-        Call consume = Call.of("atLeastOnce", topic.name(), group.id());
-        topic.crashAtLastRecord(group, group.member("consumer 1"), consume);
-        run.step("consumer 2 starts", () -> group.member("consumer 2").start(consume));
-        topic.awaitProcessed(group);
+        topic.processWithCrashes(group, Call.of("atLeastOnce", topic.name(), group.id()));
         run.charge(
                 OffsetCommits.COMMITTED,
                 () -> group.awaitCommitted(topic.name(), topic.ends(), COMMIT_TIMEOUT, () -> false));
     }
 
     static void atMostOnceOnOrdinaryRecords(Case run) throws Exception {
-        OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 3);
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data());
         WorkerGroup group = new WorkerGroup(run, topic.name());
         group.member("consumer 1").start(Call.of("atMostOnce", topic.name(), group.id()));
         topic.awaitProcessed(group);

@@ -17,6 +17,7 @@ import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.BusyMember;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
+import quorumbook.labs.kit.CommonJvm;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.ReportingGroup;
@@ -37,8 +38,6 @@ final class ConsumeScenarios {
 
     /** Shorter than max.poll.interval.ms, after which the coordinator would end the rebalance without the delayed member. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
-
-    private static final Call ALWAYS_RUNNING = new Call("running", "(java.util.function.BooleanSupplier) () -> true");
 
     private final Case run;
     private final Service service;
@@ -220,19 +219,24 @@ final class ConsumeScenarios {
     }
 
     static ReportingGroup groupThatIsNeverStopped(Case run) throws Exception {
+        Call running = new Call("running", "(java.util.function.BooleanSupplier) () -> true");
         return new ReportingGroup(
-                run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, ALWAYS_RUNNING));
+                run, PARTITIONS, (topic, instance) -> Call.of("consume", topic, topic, instance, running));
     }
 
     /** The task makes polls small, so a few records are already more than one poll returns. */
     static void ordinaryRecords(Case run) throws Exception {
         OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), PARTITIONS);
         WorkerGroup group = new WorkerGroup(run, topic.name());
-        Call consume = Call.of("consume", topic.name(), group.id(), "a", ALWAYS_RUNNING);
-        topic.crashAtLastRecord(group, group.member("member 1"), consume);
-        Worker successor = group.member("member 2");
-        run.step("{0} starts", () -> successor.start(consume), successor.name());
+        CommonJvm jvm = new CommonJvm(run);
+        Call running = Call.of("System.getProperty", topic.name()).as("(java.util.function.BooleanSupplier) () -> {0} == null");
+        Worker member = group.member("member 1").start(Call.of("consume", topic.name(), group.id(), "a", running));
         topic.awaitProcessed(group);
+        run.step("member 1 is asked to stop", () -> jvm.evaluate(Call.of("System.setProperty", topic.name(), "stop")));
+        member.awaitReturn();
+        run.charge(
+                Rebalances.RESTART_MOVES_NOTHING,
+                () -> group.awaitCommitted(topic.name(), topic.ends(), Worker.REACTION_TIMEOUT, () -> false));
     }
 
     /**

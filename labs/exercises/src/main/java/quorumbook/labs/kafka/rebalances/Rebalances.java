@@ -21,7 +21,7 @@ public final class Rebalances extends Exercise {
     private static final Claim OTHER_PARTITIONS_CONTINUE = Claim.of(
                     "other-partitions-go-on", "a new member stops only the partitions that move")
             .after(SLOW_MEMBER_STAYS);
-    private static final Claim RESTART_MOVES_NOTHING = Claim.of(
+    static final Claim RESTART_MOVES_NOTHING = Claim.of(
                     "restart-moves-nothing", "a restarted instance continues with its own partitions")
             .after(SLOW_MEMBER_STAYS);
     private static final Claim NONE_LOST = Claim.of("no-record-is-lost", "a rebalance or a crash loses no record")

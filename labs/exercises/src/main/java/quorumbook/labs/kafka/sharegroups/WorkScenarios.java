@@ -26,6 +26,7 @@ import quorumbook.labs.kit.WorkerGroup;
 final class WorkScenarios implements KafkaFaults.Service {
     private static final int BATCH = 5;
     private static final int ATTEMPTS = 5;
+    private static final int FAILING_IN_BACKLOG = 60;
 
     private static final Call NEVER_FAILING_HANDLER = RecordHandler.failing(List.of(), Map.of());
 
@@ -47,13 +48,14 @@ final class WorkScenarios implements KafkaFaults.Service {
         this.firstWorker = workers.member("worker 1");
     }
 
-    /** Each value but those of the backlog fails once, so that varied tasks are retried too. */
+    /** The varied tasks fail once, and so do many of a backlog. Long pauses after those failures let the locks expire. */
     static void ordinaryTasks(Case run) throws Exception {
         WorkerGroup workers = new WorkerGroup(run, run.unique(run.given("topic")));
         ShareGroup group = ShareGroup.create(run, workers.id());
         OrdinaryTopic topic = new OrdinaryTopic(run, run.data(), 1);
         Map<String, Integer> failures = new HashMap<>();
         run.data().values().forEach(value -> failures.put(value, 1));
+        topic.values().stream().limit(FAILING_IN_BACKLOG).forEach(value -> failures.put(value, 1));
         workers.member("worker 1").start(Call.of("work", topic.name(), workers.id(), RecordHandler.failing(List.of(), failures)));
         topic.awaitProcessed(workers);
         group.awaitNoLag(
@@ -61,6 +63,9 @@ final class WorkScenarios implements KafkaFaults.Service {
                 new TopicPartition(topic.name(), 0),
                 () -> run.step("more records arrive", () -> Topics.append(run.bench(), topic.name(), 1, List.of("late"))),
                 () -> false);
+        List<String> done = new ArrayList<>(topic.processed());
+        done.removeIf("late"::equals);
+        run.data().expectSame("no task is done twice", topic.values(), done);
     }
 
     void keepOneWorkerBusy() throws Exception {

@@ -53,6 +53,11 @@ final class OrdinaryWrites {
             entries.put("word", "null");
         }
         writeEach(writer, entries);
+        if (data.has("a value has more than 64 KB")) {
+            // A string literal cannot be that long.
+            writer.call(Call.of("put", "large", "document", new Call("text", "\"long\".repeat(17_000)")));
+            entries.put("document", "long".repeat(17_000));
+        }
         if (stage == Stage.SNAPSHOTS) {
             store.call(writer, StoreCall.SNAPSHOT);
         }

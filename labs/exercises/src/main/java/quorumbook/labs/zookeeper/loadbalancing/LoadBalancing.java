@@ -152,6 +152,8 @@ public final class LoadBalancing extends Exercise {
         for (int job = 0; job < data.names().size(); job++) {
             pool.expectChosen(caller.call(pool.choose()));
         }
+        run.step("an instance joins with a count of 0", () -> pool.add(NEW_INSTANCE, 0));
+        pool.expectChosen(caller.call(pool.choose()));
     }
 
     private static void ordinaryJoin(Case run) throws Exception {

@@ -24,7 +24,7 @@ public final class Lock extends Exercise {
     static final Claim ONE_WOKEN = Claim.of(
                     "one-is-woken-at-a-time", "when a znode of the queue goes, only one instance is notified")
             .onFailure("A waiting instance watched something other than its predecessor.");
-    private static final Claim STOPS =
+    static final Claim STOPS =
             Claim.of("stops-when-cut-off", "an instance that has lost the lock does not go on with its work");
 
     public Lock() {

@@ -162,12 +162,24 @@ final class LockScenarios {
         String znode = lock.second.join();
         finish(run, lock);
         if (data.has("an instance calls work a second time")) {
-            String holder = lock.queue.add(znode);
-            run.step("another client holds the lock, and instance 2 calls work again", lock.second::startAgain);
-            lock.second.awaitAllowedPosition();
-            run.step("the other clients leave the queue", () -> lock.queue.remove(holder));
-            lock.second.work();
+            workAgain(run, lock, znode);
         }
+        if (data.has("an instance calls work again after it has lost the lock")) {
+            lock.second.startAgain();
+            lock.second.awaitAllowedPosition();
+            run.step("another client deletes the znode of instance 2", () -> lock.queue.remove(lock.queue.entries().get(0).name()));
+            lock.second.resume();
+            run.charge(Lock.STOPS, lock.second::expectToStop);
+            workAgain(run, lock, znode);
+        }
+    }
+
+    private static void workAgain(Case run, HeldLock lock, String exampleZnode) throws Exception {
+        String holder = lock.queue.add(exampleZnode);
+        run.step("another client holds the lock, and instance 2 calls work again", lock.second::startAgain);
+        lock.second.awaitAllowedPosition();
+        run.step("the other clients leave the queue", () -> lock.queue.remove(holder));
+        lock.second.work();
     }
 
     static void survivesFaults(Case run, ZooKeeperFaults faults) throws Exception {

@@ -114,7 +114,9 @@ final class MirrorScenarios {
         converge.run();
         tree.fill(data);
         if (data.has("a znode has no data")) {
-            tree.createWithoutData("bare");
+            tree.putWithoutData("bare");
+            converge.run();
+            tree.putWithoutData(data.names().get(1));
         }
         converge.run();
         tree.change(data, converge);

@@ -60,8 +60,9 @@ final class Bank {
             bank.open(account, 500);
         }
         for (long balance : data.numbers()) {
-            accounts.add("savings" + balance);
-            bank.open("savings" + balance, balance);
+            String account = "savings" + accounts.size();
+            accounts.add(account);
+            bank.open(account, balance);
         }
         String first = accounts.remove(0);
         for (String znode : List.of("status", "journal", first, accounts.get(0))) {

@@ -52,7 +52,7 @@ public final class Naming extends Exercise {
                         REGISTERED.holdsWhen("a request is lost", run -> registerDespiteLoss(run, lostRequest())),
                         REGISTERED
                                 .holdsWhen("a restarted instance is still listed", Naming::restartWhileListed)
-                                .budget(4)
+                                .budget(6)
                                 .addedLater(),
                         LISTS_LIVE_INSTANCES.holdsForOrdinaryData("the data is varied", Directory::ordinaryAddresses))
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
@@ -154,7 +154,7 @@ public final class Naming extends Exercise {
         Worker old = directory.register(directory.newInstance());
         run.step("instance 1 is killed, and instance 2 starts at the same address", old::kill);
         Worker restarted = directory.newInstanceAtAddressOf(old);
-        run.disturb(restarted, lostRequest().on(RequestKind.WRITE));
+        run.disturb(restarted, lostRequest().on(RequestKind.WRITE), lostReply().on(RequestKind.WRITE));
         restarted.start(directory.registration(restarted));
         // A program may wait until the old znode has gone.
         run.bench()

@@ -1,5 +1,6 @@
 package quorumbook.labs.zookeeper.scheduler;
 
+import java.util.Collections;
 import java.util.List;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
@@ -18,7 +19,22 @@ final class OrdinaryJobsScenario extends SchedulerScenario {
     }
 
     static Search search(Claim claim, Stage stage) {
-        return claim.holdsForOrdinaryData("the data is varied", run -> new OrdinaryJobsScenario(run).play(stage));
+        return claim.holdsForOrdinaryData(
+                "the data is varied",
+                run -> new OrdinaryJobsScenario(run).play(stage),
+                run -> new OrdinaryJobsScenario(run).largeCommands(stage));
+    }
+
+    /** A scenario of its own, because a server keeps large writes in its small heap, and shrinking repeats a scenario many times. */
+    private void largeCommands(Stage stage) throws Exception {
+        int length = run.data().has("the commands of one worker have more than 1 MB together") ? 360_000 : 1;
+        join("w1");
+        submitEach(Collections.nCopies(3, "x".repeat(length)));
+        runAndSettle(() -> masters.start(firstMaster));
+        if (stage != Stage.ASSIGN) {
+            join("w2");
+            runAndSettle(() -> die("w1"));
+        }
     }
 
     private void play(Stage stage) throws Exception {

@@ -41,11 +41,30 @@ final class RegisterScenarios {
     }
 
     static void ordinaryFolder(Case run) throws Exception {
+        Registration program = inOrdinaryFolder(run);
+        program.renew(program.register());
+        program.expectOthersUntouched();
+    }
+
+    /** The program has to look for its own znode only after a lost reply. */
+    static void lossInOrdinaryFolder(Case run) throws Exception {
+        Registration program = inOrdinaryFolder(run);
+        run.disturbAlways(program.worker(), Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
+        program.start();
+        program.expectAtMostOneEntry();
+    }
+
+    private static Registration inOrdinaryFolder(Case run) throws Exception {
         OrdinaryData data = run.data();
         String folder = data.freshZnode("members");
         data.raiseSequence(folder);
         Registration program = Registration.observe(run, folder);
-        program.renew(program.register());
+        if (data.has("other instances have znodes in the folder")) {
+            // One name is before the program's in any order, and one after it.
+            program.addOther("0-0000000000");
+            program.addOther("zz-2000000000");
+        }
+        return program;
     }
 
     static void expiryAfterCut(Case run) throws Exception {

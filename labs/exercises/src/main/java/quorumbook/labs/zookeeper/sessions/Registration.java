@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
@@ -21,10 +22,13 @@ import quorumbook.labs.kit.EarlyExpiry;
 import quorumbook.labs.kit.Idle;
 import quorumbook.labs.kit.Message;
 import quorumbook.labs.kit.Worker;
+import quorumbook.labs.kit.Znodes;
 import quorumbook.labs.workload.WatchQueue;
 
 /** Runs the learner's {@code keepRegistered} in one case, and checks the znodes that the program creates below its folder. */
 final class Registration {
+    static final String OTHERS_STAY = "the znodes of other instances stay";
+
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration REGISTER_WITHIN = Duration.ofSeconds(15);
 
@@ -39,6 +43,7 @@ final class Registration {
     private final String folder;
     private final ZooKeeper observer;
     private final Set<String> existingPaths = new ConcurrentSkipListSet<>();
+    private final Set<String> otherPaths = new ConcurrentSkipListSet<>();
     private volatile List<String> duplicates = List.of();
 
     /** The one registered znode, and the session that owns it. */
@@ -61,7 +66,23 @@ final class Registration {
         return program;
     }
 
+    /** Registers another instance, which the program must neither delete nor take for itself. */
+    void addOther(String name) throws Exception {
+        String path = folder + "/" + name;
+        otherPaths.add(path);
+        run.step("another instance registers as {0}", () -> Znodes.create(run.bench(), path, "", CreateMode.EPHEMERAL), name);
+    }
+
+    void expectOthersUntouched() throws Exception {
+        for (String path : otherPaths) {
+            run.expect(observer.exists(path, false) != null, OTHERS_STAY, "{0} is gone", name(path));
+        }
+    }
+
     private void onWatchEvent(WatchedEvent event) {
+        if (event.getPath() != null && otherPaths.contains(event.getPath())) {
+            return;
+        }
         if (event.getType() == EventType.NodeDeleted) {
             existingPaths.remove(event.getPath());
         } else if (event.getType() == EventType.NodeCreated && !event.getPath().equals(folder)) {
@@ -94,7 +115,9 @@ final class Registration {
     private Entry expectOneEntry() throws Exception {
         // Wait until the program is idle, so that the next fault does not hit a request of the registration by chance.
         Idle.await(worker.link());
-        List<Znode> znodes = run.inspect(folder).descendants();
+        List<Znode> znodes = run.inspect(folder).descendants().stream()
+                .filter(znode -> !otherPaths.contains(znode.path()))
+                .toList();
         expectNoDuplicate();
         if (znodes.isEmpty() && worker.end().isPresent()) {
             worker.awaitReturn();

@@ -60,7 +60,7 @@ public final class SessionsAndExpiry extends Exercise {
                                 .budget(6)
                                 .startedEarly()
                                 .addedLater(),
-                        RENEWED.holdsForOrdinaryData("the data is varied", RegisterScenarios::ordinaryFolder).startedEarly())
+                        RENEWED.holdsForOrdinaryData("the data is varied", RegisterScenarios::ordinaryFolder, RegisterScenarios::lossInOrdinaryFolder).startedEarly())
                 .extended(ZooKeeperFaults.searches(RegisterScenarios::registerUnderFaults)));
     }
 
@@ -83,6 +83,7 @@ public final class SessionsAndExpiry extends Exercise {
                 .onFailure(
                         "the program opens its session with connectString()",
                         "Your code used a session that it had not opened with connectString().")
+                .onFailure(Registration.OTHERS_STAY, "Your code deleted the znode of another instance.")
                 .onFailure("the session has a timeout of at least {0} ms", "Your session's timeout is too short.")
                 .onFailure(
                         "the same session goes on after a cut",

@@ -4,8 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import quorumbook.labs.fault.ClientRequest;
 import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Case;
@@ -133,9 +138,13 @@ final class DocumentScenarios {
         for (int length : List.of(LARGE_BYTES, LARGE_BYTES, LARGE_BYTES, LARGEST_BYTES, LARGEST_BYTES)) {
             documents.store(length);
         }
+        awaitCleanUp(run, () -> treeSize(run) - before);
+    }
+
+    private static void awaitCleanUp(Case run, Callable<Long> storedBytes) throws Exception {
         run.await(
                 CLEAN_UP_TIMEOUT,
-                () -> treeSize(run) - before,
+                storedBytes,
                 bytes -> bytes <= MAX_STORED_BYTES,
                 "at most {1} bytes are left in the tree",
                 "{0} bytes are left, and the server keeps them all in its memory",
@@ -144,7 +153,8 @@ final class DocumentScenarios {
 
     static void ordinaryDocuments(Case run) throws Exception {
         OrdinaryData data = run.data();
-        Documents documents = new Documents(run, data.freshZnode("doc"));
+        String path = data.freshZnode("doc");
+        Documents documents = new Documents(run, path);
         List<Integer> seeds = new ArrayList<>(List.of(1));
         if (data.has("the same document is stored twice in a row")) {
             seeds.addAll(List.of(2, 2));
@@ -166,9 +176,30 @@ final class DocumentScenarios {
             run.step("the writer stores {0} bytes", () -> documents.store(length, seed, 1), length);
             documents.load();
         }
+        List<Integer> lengths = new ArrayList<>();
         if (data.has("a document's length is a power of two")) {
-            run.step("the writer stores {0} bytes", () -> documents.store(1 << 20), 1 << 20);
-            documents.load();
+            lengths.add(1 << 20);
+        }
+        if (data.has("empty documents come between large ones")) {
+            lengths.addAll(List.of(LARGEST_BYTES, 0, LARGEST_BYTES, 0, LARGEST_BYTES));
+        }
+        for (int length : lengths) {
+            run.step("the writer stores {0} bytes", () -> documents.store(length), length);
+        }
+        documents.load();
+        run.charge(SizeLimit.CLEANS_UP, () -> awaitCleanUp(run, () -> subtreeSize(run, path)));
+    }
+
+    private static long subtreeSize(Case run, String path) throws Exception {
+        ZooKeeper client = run.bench().zooKeeper();
+        try {
+            long bytes = Optional.ofNullable(client.exists(path, false)).map(Stat::getDataLength).orElse(0);
+            for (String child : client.getChildren(path, false)) {
+                bytes += subtreeSize(run, path + "/" + child);
+            }
+            return bytes;
+        } catch (KeeperException.NoNodeException deletedMeanwhile) {
+            return 0;
         }
     }
 

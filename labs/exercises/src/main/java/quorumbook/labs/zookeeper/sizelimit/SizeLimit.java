@@ -36,7 +36,7 @@ public final class SizeLimit extends Exercise {
     private static final Claim WHOLE_IF_REPLACED = Claim.of(
                     "load-survives-a-replacement", "load returns a whole document although it is replaced meanwhile")
             .after(WHOLE_DURING_STORE);
-    private static final Claim CLEANS_UP =
+    static final Claim CLEANS_UP =
             Claim.of("old-chunks-are-deleted", "old documents do not pile up").after(LOADED);
 
     public SizeLimit() {
