@@ -91,6 +91,7 @@ public final class OrdinaryData {
         if (has(Trait.PREFIX, quoted("tea"), quoted(word("tea")))) {
             values.add("tea");
         }
+        addEqualHashes(values);
         add(values, Trait.EMPTY_VALUE, "");
         add(values, Trait.ACCENTED_VALUE, word("süße-café-🍵"));
         add(values, Trait.LONG_VALUE, word("long".repeat(1_000)));
@@ -112,6 +113,7 @@ public final class OrdinaryData {
         if (has(Trait.NAMES_IN_TWO_CASES, quoted(first), quoted(word("WEB")))) {
             names.add(word("WEB"));
         }
+        addEqualHashes(names);
         // Each pair would become one name if its unusual characters were replaced.
         if (has(Trait.CHINESE_NAME, quoted(word("北京")))) {
             names.addAll(List.of(word("北京"), word("上海")));
@@ -266,6 +268,12 @@ public final class OrdinaryData {
 
     String word(String stem) {
         return stem + "-" + number;
+    }
+
+    private void addEqualHashes(List<String> texts) {
+        if (has(Trait.SAME_HASH, quoted(word("Aa")), quoted(word("BB")))) {
+            texts.addAll(List.of(word("Aa"), word("BB")));
+        }
     }
 
     private void add(List<String> texts, Trait trait, String text) {

@@ -14,6 +14,8 @@ public enum Trait {
 
     /** Of values, and of names. */
     PREFIX("{0} is a prefix of {1}"),
+    /** Of values, and of names. */
+    SAME_HASH("{0} and {1} have the same hashCode"),
 
     NAMES_IN_TWO_CASES("{0} and {1} differ only in case"),
     CHINESE_NAME("a name such as {0} is in Chinese"),

@@ -15,13 +15,13 @@ import quorumbook.labs.search.Causes;
 
 /** The exercise in which the learner's consumers share a topic's partitions, and rebalance with both group protocols. */
 public final class ConsumerGroups extends Exercise {
-    private static final Claim PROCESSED = Claim.of(
+    static final Claim PROCESSED = Claim.of(
                     "records-are-processed", "consume processes the records of all partitions")
             .calling("void consume(String topic, String group, String protocol)");
     private static final Claim JOINS = Claim.of(
                     "consumer-joins-the-group", "consume joins the given group with the given protocol")
             .after(PROCESSED);
-    private static final Claim NO_REPEAT = Claim.of(
+    static final Claim NO_REPEAT = Claim.of(
                     "rebalance-repeats-nothing", "no record is processed twice when a consumer joins")
             .after(JOINS);
     static final Claim TRACKED = Claim.of(
@@ -82,7 +82,7 @@ public final class ConsumerGroups extends Exercise {
                                 .startedEarly()
                                 .addedLater(),
                         PROCESSED.holdsForOrdinaryData("the data is varied", OrdinaryScenarios::records),
-                        TRACKED.holdsForOrdinaryData("a member may own nothing", OrdinaryScenarios::lastPartitionIsLost).startedEarly())
+                        TRACKED.holdsForOrdinaryData("a member loses its only partition", OrdinaryScenarios::lastPartitionIsLost).startedEarly())
                 .extended(KafkaFaults.searches(
                         run -> new ClickGroup(run, "classic"), run -> new ClickGroup(run, "consumer"))));
     }

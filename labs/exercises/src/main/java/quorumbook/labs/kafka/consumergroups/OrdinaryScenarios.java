@@ -10,7 +10,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.OrdinaryTopic;
-import quorumbook.labs.kit.Topics;
+import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Worker;
 import quorumbook.labs.kit.WorkerGroup;
 
@@ -28,14 +28,10 @@ final class OrdinaryScenarios {
 
     /** The default assignor serves static members first, so the exercise's own consumer takes the only partition. */
     static void lastPartitionIsLost(Case run) throws Exception {
-        if (!run.data().has("the group has more members than the topic has partitions")) {
-            return;
-        }
-        String topic = Topics.fresh(run, "one", 1);
-        Topics.append(run.bench(), topic, 1, List.of("click"));
-        WorkerGroup group = new WorkerGroup(run, topic);
-        Worker member = group.member("member 1").start(Call.of("consume", topic, group.id(), "classic"));
-        group.awaitProcessed(List.of("click"));
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), 1);
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        Worker member = group.member("member 1").start(Call.of("consume", topic.name(), group.id(), "classic"));
+        run.charge(ConsumerGroups.PROCESSED, () -> topic.awaitProcessed(group));
         String assignor = ConsumeScenarios.assignor(run, group);
         if (!assignor.equals(RangeAssignor.RANGE_ASSIGNOR_NAME)) {
             return;
@@ -46,12 +42,15 @@ final class OrdinaryScenarios {
                 "group.instance.id", "lab",
                 "enable.auto.commit", false);
         try (var other = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            run.step("another member joins, and gets the only partition", () -> other.subscribe(List.of(topic)));
+            run.step("another member joins, and gets the only partition", () -> other.subscribe(List.of(topic.name())));
             group.await("the state", "Stable", ConsumeScenarios.REBALANCE_TIMEOUT, () -> {
                 other.poll(Duration.ofMillis(100));
                 return other.assignment().isEmpty() ? "PreparingRebalance" : "Stable";
             });
             awaitOwns(group, member, List.of());
+            run.charge(
+                    ConsumerGroups.NO_REPEAT,
+                    () -> group.awaitCommitted(topic.name(), topic.ends(), Worker.REACTION_TIMEOUT, () -> false));
         }
     }
 

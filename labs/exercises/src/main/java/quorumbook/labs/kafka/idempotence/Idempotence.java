@@ -71,6 +71,7 @@ public final class Idempotence extends Exercise {
                 .onFailure(
                         "publish waits until the broker has acknowledged all records",
                         "publish returned before the broker had acknowledged all records.")
+                .onFailure(PublishScenarios.WAITS_FOR_ROOM, "Your producer gives up too soon if a long list fills its buffer.")
                 .onFailure(PublishScenarios.EACH_VALUE, "publish did not write each value exactly once and in order.")
                 .onFailure(
                         "the topic has {0} records: {1}",

@@ -24,6 +24,7 @@ final class PublishScenarios {
     /** How long a reply is held back. It is longer than the exercise's starter code waits before it sends a record again. */
     static final Duration REPLY_DELAY = Duration.ofSeconds(4);
 
+    static final String WAITS_FOR_ROOM = "send waits for room in a full buffer until the outage is over";
     static final String EACH_VALUE = "the topic has one record for each value of the list";
 
     private static final int LONG_LIST = 1_100;
@@ -83,6 +84,11 @@ final class PublishScenarios {
         producer.awaitReturn();
         run.data().expectSame(EACH_VALUE, values, records());
         expectEachOnceInOrder();
+        // No list that the check could send fills every buffer, so the setting shows how long send would wait for room.
+        for (ClientSettings client : producer.kafkaClients()) {
+            long millis = client.number("max.block.ms").orElse(Long.MAX_VALUE);
+            run.expect(millis > Outage.LENGTH.toMillis(), WAITS_FOR_ROOM, "it gives up after max.block.ms={0}", millis);
+        }
     }
 
     private void beginOutage() {

@@ -38,6 +38,9 @@ final class CommitScenarios {
     /** The delay of a commit. A program that does not wait for the commit continues processing during this time. */
     private static final Duration SLOW_COMMIT = Duration.ofMillis(1200);
 
+    /** The default of max.poll.records, and a multiple of its usual smaller values. */
+    private static final int FULL_POLL = 500;
+
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(12);
 
     private final Case run;
@@ -215,6 +218,21 @@ final class CommitScenarios {
         run.charge(
                 OffsetCommits.COMMITTED,
                 () -> group.awaitCommitted(topic.name(), topic.ends(), COMMIT_TIMEOUT, () -> false));
+    }
+
+    /** A program that takes a full poll for a sign of more records may put off its commit for ever. */
+    static void lastPollIsFull(Case run) throws Exception {
+        int count = run.data().has("the records fill their last poll exactly") ? FULL_POLL : 1;
+        String topic = Topics.fresh(run, "full", 1);
+        List<String> values = IntStream.range(0, count).mapToObj(offset -> "order-" + offset).toList();
+        Topics.append(run.bench(), topic, 1, values);
+        WorkerGroup group = new WorkerGroup(run, topic);
+        group.member("consumer 1").start(Call.of("atLeastOnce", topic, group.id()));
+        for (int from = 0; from < count; from += FULL_POLL / 10) {
+            group.awaitProcessed(List.of(values.get(from)));
+        }
+        group.awaitProcessed(values.subList(count - 1, count));
+        group.awaitCommitted(topic, List.of((long) count), COMMIT_TIMEOUT, () -> false);
     }
 
     static void atMostOnceOnOrdinaryRecords(Case run) throws Exception {

@@ -106,6 +106,7 @@ public final class OffsetCommits extends Exercise {
                                 .addedLater(),
                         NONE_LOST.holdsForOrdinaryData(
                                 "atLeastOnce gets varied records", CommitScenarios::crashOnOrdinaryRecords),
+                        COMMITTED.holdsForOrdinaryData("no more records arrive", CommitScenarios::lastPollIsFull),
                         NONE_REPEATED.holdsForOrdinaryData(
                                 "atMostOnce gets varied records", CommitScenarios::atMostOnceOnOrdinaryRecords))
                 .extended(KafkaFaults.searches(

@@ -4,6 +4,7 @@ import static quorumbook.labs.kafka.rebalances.Service.PARTITIONS;
 import static quorumbook.labs.kit.WorkerGroup.PROCESSED;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,7 @@ import quorumbook.labs.kit.CommonJvm;
 import quorumbook.labs.kit.Disturbance;
 import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.ReportingGroup;
+import quorumbook.labs.kit.Topics;
 import quorumbook.labs.kit.Trait;
 import quorumbook.labs.kit.Trial;
 import quorumbook.labs.kit.Worker;
@@ -229,14 +231,31 @@ final class ConsumeScenarios {
         OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), PARTITIONS);
         WorkerGroup group = new WorkerGroup(run, topic.name());
         CommonJvm jvm = new CommonJvm(run);
-        Call running = Call.of("System.getProperty", topic.name()).as("(java.util.function.BooleanSupplier) () -> {0} == null");
-        Worker member = group.member("member 1").start(Call.of("consume", topic.name(), group.id(), "a", running));
-        topic.awaitProcessed(group);
-        run.step("member 1 is asked to stop", () -> jvm.evaluate(Call.of("System.setProperty", topic.name(), "stop")));
+        runAndStop(run, jvm, group, group.member("member 1"), () -> topic.awaitProcessed(group));
+        expectCommitted(run, group, topic.ends());
+        if (run.data().has("a restarted instance gets no records in some partitions")) {
+            Topics.append(run.bench(), topic.name(), 1, List.of("late"));
+            runAndStop(run, jvm, group, group.member("replacement"), () -> group.awaitProcessed(List.of("late")));
+            List<Long> ends = new ArrayList<>(topic.ends());
+            ends.set(0, ends.get(0) + 1);
+            expectCommitted(run, group, ends);
+        }
+    }
+
+    private static void runAndStop(Case run, CommonJvm jvm, WorkerGroup group, Worker member, Trial.Action meanwhile) throws Exception {
+        String property = group.id() + member.name();
+        Call running = Call.of("System.getProperty", property).as("(java.util.function.BooleanSupplier) () -> {0} == null");
+        run.step("{0} starts", () -> member.start(Call.of("consume", group.id(), group.id(), "a", running)), member.name());
+        meanwhile.run();
+        run.step("{0} is asked to stop", () -> jvm.evaluate(Call.of("System.setProperty", property, "stop")), member.name());
         member.awaitReturn();
+    }
+
+    /** A restart repeats records unless all that were processed are committed. */
+    private static void expectCommitted(Case run, WorkerGroup group, List<Long> ends) throws Exception {
         run.charge(
                 Rebalances.RESTART_MOVES_NOTHING,
-                () -> group.awaitCommitted(topic.name(), topic.ends(), Worker.REACTION_TIMEOUT, () -> false));
+                () -> group.awaitCommitted(group.id(), ends, Worker.REACTION_TIMEOUT, () -> false));
     }
 
     /**

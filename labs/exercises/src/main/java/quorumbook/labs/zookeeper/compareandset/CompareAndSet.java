@@ -24,8 +24,8 @@ import quorumbook.labs.search.Causes;
 
 /** Teaches compare-and-set with versions. The learner's {@code increment} competes with other clients, and loses its connection. */
 public final class CompareAndSet extends Exercise {
-    /** How many conflicts in a row {@code increment} must survive. The lesson says "more than 100 times in a row". */
-    private static final int CONFLICTS = 130;
+    /** How many conflicts in a row {@code increment} must survive. The lesson says "more than 100". Versions above 127 have their own case. */
+    private static final int CONFLICTS = 120;
 
     private static final Claim DEFINED = Claim.of(
                     "increment-is-there", "increment(String) is defined and can be called", CompareAndSet::wasCalled)

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import quorumbook.labs.fault.RequestKind;
 import quorumbook.labs.kit.Call;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Disturbance;
@@ -49,10 +50,13 @@ final class Directory {
                 .without(Trait.SAME_VALUE, Trait.RETURNING_VALUE, Trait.EMPTY_VALUE, Trait.VALUE_WITH_LINE_BREAK);
         String service = data.freshZnode("service");
         data.raiseSequence(service);
-        String own = (data.has("an address is a URL") ? "https://[::1]:8443/" : "") + data.name();
-        run.worker("instance 1").call(Call.of("register", service, own));
+        String own = data.has("an address is a URL") ? "https://eu-1.shop:8443/订单?a=b,c_d|e" : "10.0.0.2:8080";
+        Worker instance = run.worker("instance 1");
+        // A program reads its own address back only after a lost reply.
+        run.disturbAlways(instance, Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
+        instance.call(Call.of("register", service, own));
         List<String> children = run.bench().zooKeeper().getChildren(service, false);
-        run.expect(children.size() == 1, "each living instance has one ephemeral znode", "living instances: {0}; ephemeral znodes: {1}", 1, children);
+        run.charge(Naming.ONE_ENTRY, () -> run.expect(children.size() == 1, "each living instance has one ephemeral znode", "living instances: {0}; ephemeral znodes: {1}", 1, children));
         List<String> addresses = new ArrayList<>(data.values());
         if (data.has("there are more than ten instances")) {
             for (int port = 8080; port < 8090; port++) {

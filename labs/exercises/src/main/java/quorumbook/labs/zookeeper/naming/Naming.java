@@ -28,7 +28,7 @@ public final class Naming extends Exercise {
     private static final Claim LISTS_LIVE_INSTANCES = Claim.of(
                     "lookup-lists-the-living", "lookup lists only the living instances")
             .after(WORKS);
-    private static final Claim ONE_ENTRY = Claim.of(
+    static final Claim ONE_ENTRY = Claim.of(
                     "one-entry-after-a-lost-reply", "a lost reply leaves no second entry")
             .after(LISTS_LIVE_INSTANCES);
     static final Claim REGISTERED = Claim.of(

@@ -2,6 +2,7 @@ package quorumbook.labs.zookeeper.scheduler;
 
 import java.util.Collections;
 import java.util.List;
+import quorumbook.labs.fault.ClientLink;
 import quorumbook.labs.kit.Case;
 import quorumbook.labs.kit.Claim;
 import quorumbook.labs.kit.OrdinaryData;
@@ -11,6 +12,11 @@ import quorumbook.labs.zookeeper.scheduler.SchedulerWalk.Stage;
 
 /** Workers with varied names run tasks with varied commands. Later stages add deaths and a takeover. */
 final class OrdinaryJobsScenario extends SchedulerScenario {
+    static final String WITHIN_LIMIT = "no request or reply has more than {0} bytes";
+
+    /** The default of jute.maxbuffer. */
+    private static final int MAX_PACKET_BYTES = 0xfffff;
+
     /** More than a master would take in one batch. */
     private static final int MANY_TASKS = 110;
 
@@ -30,11 +36,29 @@ final class OrdinaryJobsScenario extends SchedulerScenario {
         int length = run.data().has("the commands of one worker have more than 1 MB together") ? 360_000 : 1;
         join("w1");
         submitEach(Collections.nCopies(3, "x".repeat(length)));
-        runAndSettle(() -> masters.start(firstMaster));
+        masters.start(firstMaster);
+        awaitAssignedWithinLimit();
         if (stage != Stage.ASSIGN) {
             join("w2");
-            runAndSettle(() -> die("w1"));
+            die("w1");
+            awaitAssignedWithinLimit();
         }
+    }
+
+    /** The server closes the connection of a request that is too large, which would otherwise look like a fault of the machine. */
+    private void awaitAssignedWithinLimit() throws Exception {
+        ClientLink link = firstMaster.link();
+        run.bench().patience().holds(Worker.REACTION_TIMEOUT, () -> {
+            tracker.catchUp();
+            return tracker.waitingTasks().isEmpty() || link.longestPacket() > MAX_PACKET_BYTES;
+        });
+        run.expect(
+                link.longestPacket() <= MAX_PACKET_BYTES,
+                WITHIN_LIMIT,
+                "one had {1} bytes, which ends the connection each time",
+                MAX_PACKET_BYTES,
+                link.longestPacket());
+        runAndSettle(() -> {});
     }
 
     private void play(Stage stage) throws Exception {
