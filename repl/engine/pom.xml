@@ -31,7 +31,7 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
-            <!-- Only for the learner's JVMs: its SQL can run Java and read files. -->
+            <!-- Only for agent JVMs: its SQL can run Java and read files. -->
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
         </dependency>

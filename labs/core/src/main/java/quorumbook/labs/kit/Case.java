@@ -226,7 +226,7 @@ public final class Case extends Trial {
 
     /**
      * Creates an instance of the program, in a JVM that other cases use too. The workers of one case share a JVM only in a random
-     * {@link Walk} or with a {@link CommonJvm}.
+     * {@link Walk}, with a {@link CommonJvm} or with a {@link Database}.
      */
     @Override
     public Worker worker(String name) {

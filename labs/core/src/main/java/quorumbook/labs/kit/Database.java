@@ -14,21 +14,22 @@ import quorumbook.labs.fault.Interceptor.ReplyHandler;
 import quorumbook.labs.program.Halt;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
 
 /**
- * An H2 database for the workers of one case; create it before the workers. SQL can run Java and read files, so the database runs in the
- * workers' {@link CommonJvm}, never in Quorumbook's JVM. Killing a worker rolls back its open transactions.
+ * An H2 database for the workers of one case; create it before the workers. It runs in a JVM of its own, where a program may create, alter
+ * and drop tables, but has no admin rights. Killing a worker rolls back its open transactions.
+ *
+ * <p>The workers of all cases with a database share a JVM. Keep {@link Search#parallelism} near 4, because the sandbox limits its threads.
  */
 public final class Database {
-    private static final String AGENT_CLASS_PREFIX = "quorumbook.agent.GivenDatabase.";
     private static final Pattern STATEMENT_REPORT = Pattern.compile("sql (begins|returns|throws) (\\d+)");
 
     /** A statement that runs this long counts as blocked. A statement that waits for no lock takes a few milliseconds. */
     private static final Duration BLOCKED_AFTER = Duration.ofMillis(400);
 
     private final Case run;
-    private final CommonJvm jvm;
-    private final String name;
+    private final SharedJvm.Database database;
     private final Map<String, RunningStatement> running = new ConcurrentHashMap<>();
     private final Map<Worker, Halt> paused = new ConcurrentHashMap<>();
 
@@ -37,10 +38,8 @@ public final class Database {
     /** @param script creates and fills the tables */
     public Database(Case run, String script) throws NotRunnableException, InterruptedException {
         this.run = run;
-        this.jvm = new CommonJvm(run);
-        this.name = run.unique("database");
+        this.database = run.closeAtEnd(run.runtime().createDatabase(script));
         run.closeAtEnd(() -> paused.values().forEach(Halt::goOn));
-        jvm.evaluate(Call.of(AGENT_CLASS_PREFIX + "create", name, script));
     }
 
     /**
@@ -49,7 +48,7 @@ public final class Database {
      */
     public Call dataSourceFor(Worker worker) {
         worker.onReport(report -> receive(worker, report));
-        return Call.of(AGENT_CLASS_PREFIX + "dataSource", name);
+        return Call.of("quorumbook.agent.GivenDatabase.dataSource", database.url());
     }
 
     /** Whether the request is a database statement rather than a Kafka request. Use it with {@link Disturbance#where}. */
@@ -57,9 +56,12 @@ public final class Database {
         return request.kinds().isEmpty();
     }
 
-    /** Runs a query on the committed data. Returns the first column of the rows, joined with commas, or the database's error. */
+    /**
+     * Runs a query on the committed data, with a program's rights. Returns the first column of the rows, joined with commas, or the
+     * database's error. It is also an error if a table of the script is missing, or if a view has taken its place.
+     */
     public String query(String sql) throws NotRunnableException, InterruptedException {
-        return jvm.evaluate(Call.of(AGENT_CLASS_PREFIX + "query", name, sql));
+        return database.query(sql);
     }
 
     /** Pauses the worker before its next statement, which may be the statement that is being disturbed. The worker keeps its locks. */
@@ -88,7 +90,7 @@ public final class Database {
             ReplyHandler handler = run.runtime()
                     .trafficOf(worker.name())
                     .request(asRequest(report.value()))
-                    .orElseThrow(() -> new IllegalStateException("An embedded database has no connection to lose."));
+                    .orElseThrow(() -> new IllegalStateException("The connection to a database cannot be cut."));
             Optional.ofNullable(paused.get(worker)).ifPresent(Halt::standStill);
             running.put(statementReport.group(2), new RunningStatement(worker, handler, System.nanoTime()));
         } else {

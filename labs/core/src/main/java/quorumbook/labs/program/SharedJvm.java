@@ -13,7 +13,24 @@ public interface SharedJvm extends Programs, AutoCloseable {
         return this;
     }
 
-    /** Stops the JVM, with all of its workers. */
+    /** Creates an H2 database with an SQL script, in a JVM that runs no worker. The workers that start from now on can reach it. */
+    default Database createDatabase(String script) throws NotRunnableException {
+        throw new NotRunnableException("programs cannot have a database here");
+    }
+
+    /** Stops the JVM, with all of its workers and databases. */
     @Override
     void close();
+
+    /** Exercises use it through {@code kit.Database}. */
+    interface Database extends AutoCloseable {
+        /** The JDBC URL for workers. */
+        String url();
+
+        /** The first column of the rows, joined with commas, or the database's error. */
+        String query(String sql);
+
+        @Override
+        void close();
+    }
 }

@@ -90,6 +90,7 @@ final class CommandHandler {
                     Workers.failReport(in.readInt());
                     yield Payload.done();
                 }
+                case CREATE_DATABASE, QUERY_DATABASE, DROP_DATABASE -> DatabaseServer.perform(op, in);
                 case CLOSE -> {
                     Given.close();
                     yield Payload.done();

@@ -46,5 +46,11 @@ public enum CommandType {
     /** Returns whether the last {@link #INVOKE_PROGRAM} has left a ZooKeeper client open. */
     LEFT_SESSION,
     /** Serializes the value of a static field. Operands: class, field. The reply is empty if the value cannot be serialized. */
-    COPY
+    COPY,
+    /** Creates an H2 database, and returns the port of its server. Operands: its name, an SQL script. */
+    CREATE_DATABASE,
+    /** Returns the first column of a query's rows. Operands: the database's name, the query. */
+    QUERY_DATABASE,
+    /** Drops a database as soon as its clients have left. Operands: its name, an empty text. */
+    DROP_DATABASE
 }

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.util.JdbcUtils;
 import org.jspecify.annotations.Nullable;
+import quorumbook.agent.thread.Daemons;
 import quorumbook.agent.worker.ClientTrace;
 import quorumbook.agent.worker.WorkerInstance;
 
@@ -44,15 +47,14 @@ public final class TracedJdbc implements InvocationHandler {
         return new TracedJdbc(source, instance, "", new AtomicBoolean()).asProxy(DataSource.class);
     }
 
-    /** Closes the connection when the worker stops, which rolls back its transaction, as a database server does when a client dies. */
-    public static void closeOnStop(WorkerInstance instance, Connection connection) {
-        instance.onStop(() -> {
-            try {
-                connection.close();
-            } catch (SQLException e) {
-                // The program has shut the database down, so no transaction is left.
-            }
-        });
+    /**
+     * Closes the connection of a stopped worker, which rolls back its transaction. This takes a thread, because {@code close} waits for a
+     * running statement, and that may wait for a lock of the worker's next connection.
+     */
+    private static void closeSoon(JdbcConnection connection) {
+        if (connection.getSession() != null) {
+            Daemons.start("quorumbook-rollback", () -> JdbcUtils.closeSilently(connection));
+        }
     }
 
     private <T> T asProxy(Class<T> type) {
@@ -75,7 +77,7 @@ public final class TracedJdbc implements InvocationHandler {
             return result;
         }
         if (target instanceof DataSource) {
-            closeOnStop(instance, (Connection) result);
+            instance.onStop(() -> closeSoon((JdbcConnection) result));
             return new TracedJdbc(result, instance, "", new AtomicBoolean()).asProxy(Connection.class);
         }
         String sql = arguments.length > 0 && arguments[0] instanceof String prepared ? prepared : "";

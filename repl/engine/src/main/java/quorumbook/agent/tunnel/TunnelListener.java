@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -37,9 +38,25 @@ public final class TunnelListener {
             open(new String(packet.content(), StandardCharsets.UTF_8));
             return;
         }
+        if (packet.kind() == Kind.CONNECT) {
+            connectToOwnPort(packet.tunnel(), ByteBuffer.wrap(packet.content()).getInt());
+            return;
+        }
         TunnelStream tunnel = tunnels.get(packet.tunnel());
         if (tunnel != null) {
             tunnel.receive(packet);
+        }
+    }
+
+    private void connectToOwnPort(int number, int port) {
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        tunnels.put(number, tunnel);
+        try {
+            Socket socket = new Socket("127.0.0.1", port);
+            socket.setTcpNoDelay(true);
+            tunnel.begin(socket);
+        } catch (IOException e) {
+            tunnel.reset();
         }
     }
 

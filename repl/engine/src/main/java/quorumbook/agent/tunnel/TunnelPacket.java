@@ -7,7 +7,7 @@ import java.util.Arrays;
 /**
  * A message of the tunnel that carries a sandboxed JVM's TCP connections over its standard streams.
  *
- * @param tunnel the connection's id, which the agent chose
+ * @param tunnel the connection's id, which is positive if the agent chose it, and negative if the workbook did
  */
 public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
@@ -15,7 +15,7 @@ public record TunnelPacket(Kind kind, int tunnel, byte[] content) {
     public enum Kind {
         /** To the agent: the addresses to listen at from now on, {@code host:port} separated by commas. */
         LISTEN,
-        /** From the agent: a client has connected to the address in the content. */
+        /** From the agent: a client has connected to the address in the content. To the agent: connect to this port of its own. */
         CONNECT,
         /** The next bytes of the connection. */
         DATA,

@@ -30,6 +30,15 @@ public record Connections(
         this(connectString, bootstrapServers, given, Set.of());
     }
 
+    /** Adds the address of another server, unless it is empty. */
+    public Connections withAddress(String address) {
+        Set<String> others = new TreeSet<>(otherAddresses);
+        if (!address.isEmpty()) {
+            others.add(address);
+        }
+        return new Connections(connectString, bootstrapServers, given, others);
+    }
+
     /** The addresses of the ZooKeeper servers. */
     public Set<String> ensemble() {
         return hasZooKeeper() ? Set.copyOf(List.of(connectString.split(","))) : Set.of();

@@ -38,6 +38,13 @@ public final class CaseJvms implements AutoCloseable {
         void useOneJvm() throws NotRunnableException {
             singleJvm = Optional.of(jvm(0).pinned());
         }
+
+        SharedJvm.Database createDatabase(String script) throws NotRunnableException {
+            SharedJvm jvm = jvm(0);
+            // Only the workers of that JVM, and of the JVMs that replace it, can reach the database.
+            singleJvm = singleJvm.or(() -> Optional.of(jvm));
+            return jvm.createDatabase(script);
+        }
     }
 
     private synchronized SharedJvm jvm(int index) throws NotRunnableException {

@@ -19,6 +19,7 @@ import quorumbook.labs.history.Event;
 import quorumbook.labs.io.Unexpected;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Report;
+import quorumbook.labs.program.SharedJvm;
 import quorumbook.labs.search.Plan;
 import quorumbook.labs.search.Trace;
 import quorumbook.labs.search.Traits;
@@ -140,6 +141,10 @@ public final class CaseRuntime {
 
     public void useOneJvm() throws NotRunnableException {
         placement.useOneJvm();
+    }
+
+    public SharedJvm.Database createDatabase(String script) throws NotRunnableException {
+        return placement.createDatabase(script);
     }
 
     public Interceptor trafficOf(String worker) {

@@ -290,7 +290,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     }
 
     private String totals() throws Exception {
-        Eventually.pause(PROBE_INTERVAL, "the queries must not load the consumers' JVM");
+        Eventually.pause(PROBE_INTERVAL, "the queries must not load the database");
         return database.query(Payments.TOTALS);
     }
 }

@@ -117,6 +117,16 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
+    /** Returns the loopback port at which this machine reaches a server that listens in the JVM. Call it once. */
+    public int expose(int port) throws IOException {
+        return limits.hasNetwork() ? port : gateway.expose(port);
+    }
+
+    /** Lets the JVM use its whole output limit again. This is only for a JVM that runs none of the learner's code. */
+    public void resetOutputLimit() {
+        enforcer.resetOutputLimit();
+    }
+
     /**
      * As {@link #command}, for a command that runs none of the learner's code. A sandboxed JVM that does not reply in
      * time has been tampered with, and is killed.

@@ -20,8 +20,8 @@ final class LimitEnforcer {
     private final JvmLimits limits;
     private final Runnable kill;
     private final AtomicLong attemptBytes = new AtomicLong();
+    private final AtomicLong outputBytes = new AtomicLong();
     // Used only by the thread that reads frames.
-    private long outputBytes;
     private long logBytes;
     // Used only by the thread that reads standard error.
     private long stderrBytes;
@@ -61,17 +61,21 @@ final class LimitEnforcer {
         }
         boolean printed = frame.channel() == Channel.OUT || frame.channel() == Channel.ERR;
         long cost = frame.payload().length + (printed ? 0 : FRAME_COST);
-        outputBytes += cost;
         long before = attemptBytes.getAndAdd(cost);
         if (before <= JvmLimits.SANDBOX.maxOutputBytes() && before + cost > JvmLimits.SANDBOX.maxOutputBytes()) {
             recordSandboxLimit(ResourceLimit.OUTPUT);
         }
-        return require(outputBytes <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
+        return require(outputBytes.addAndGet(cost) <= limits.maxOutputBytes(), ResourceLimit.OUTPUT);
     }
 
     /** Resets the output count that warns when a sandbox's limit would be exceeded. The count for the enforced limit is not reset. */
     void beginAttempt() {
         attemptBytes.set(0);
+    }
+
+    void resetOutputLimit() {
+        attemptBytes.set(0);
+        outputBytes.set(0);
     }
 
     /** Records that a sandbox's limit was reached, without killing the JVM. */

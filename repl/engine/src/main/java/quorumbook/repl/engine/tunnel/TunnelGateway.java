@@ -1,10 +1,14 @@
 package quorumbook.repl.engine.tunnel;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
@@ -30,6 +34,7 @@ public final class TunnelGateway {
     private final Map<Integer, RequestCost> costs = new ConcurrentHashMap<>();
     private volatile Set<String> allowedAddresses = Set.of();
     private volatile Set<String> zooKeeperAddresses = Set.of();
+    private volatile Optional<ServerSocket> exposed = Optional.empty();
     private volatile boolean closed;
 
     /** @param largeResponses receives the byte counts of the servers' large responses */
@@ -47,6 +52,41 @@ public final class TunnelGateway {
             byte[] addressList = String.join(",", addresses).getBytes(StandardCharsets.UTF_8);
             frames.write(Channel.TUNNEL, new TunnelPacket(Kind.LISTEN, 0, addressList).bytes());
         }
+    }
+
+    /** Forwards the connections to a new loopback port of this machine to a port in the agent JVM. Returns the new port. Call it once. */
+    public int expose(int agentPort) throws IOException {
+        ServerSocket server = new ServerSocket(0, maxTunnels, InetAddress.getByName("127.0.0.1"));
+        exposed = Optional.of(server);
+        if (closed) {
+            close();
+        }
+        DaemonThreads.start("child-jvm-accept", () -> forwardClients(server, agentPort));
+        return server.getLocalPort();
+    }
+
+    private void forwardClients(ServerSocket server, int agentPort) {
+        byte[] target = ByteBuffer.allocate(Integer.BYTES).putInt(agentPort).array();
+        try {
+            for (int number = -1; ; number--) {
+                forwardClient(server.accept(), number, target);
+            }
+        } catch (IOException e) {
+            // The agent JVM has exited.
+            close();
+        }
+    }
+
+    private void forwardClient(Socket client, int number, byte[] target) throws IOException {
+        if (tunnels.size() >= maxTunnels) {
+            client.close();
+            return;
+        }
+        client.setTcpNoDelay(true);
+        TunnelStream tunnel = new TunnelStream(number, frames, () -> tunnels.remove(number));
+        tunnels.put(number, tunnel);
+        frames.write(Channel.TUNNEL, new TunnelPacket(Kind.CONNECT, number, target).bytes());
+        tunnel.begin(client);
     }
 
     /** Handles a packet from the agent, and returns its cost against the traffic limit, in bytes. */
@@ -122,5 +162,12 @@ public final class TunnelGateway {
     public void close() {
         closed = true;
         tunnels.values().forEach(TunnelStream::drop);
+        try {
+            if (exposed.isPresent()) {
+                exposed.get().close();
+            }
+        } catch (IOException e) {
+            // The socket is closed despite the exception.
+        }
     }
 }

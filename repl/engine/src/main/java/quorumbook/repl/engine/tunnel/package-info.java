@@ -3,7 +3,7 @@
  * {@link quorumbook.repl.engine.tunnel.TunnelGateway}, and the code in the agent JVM is in {@code agent.tunnel}.
  *
  * <p>Runs in the workbook. The thread {@code child-jvm-frames} delivers packets, and each connection has one thread that connects and two
- * that copy. {@code ChildJvm} closes the gateway, and with it all sockets, when its JVM exits.
+ * that copy. An exposed port has a thread that accepts. {@code ChildJvm} closes the gateway, and with it all sockets, when its JVM exits.
  */
 @NullMarked
 package quorumbook.repl.engine.tunnel;

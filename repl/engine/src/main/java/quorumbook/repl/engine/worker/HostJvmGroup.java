@@ -2,9 +2,11 @@ package quorumbook.repl.engine.worker;
 
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.program.NotRunnableException;
@@ -14,9 +16,13 @@ import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.Report;
 import quorumbook.labs.program.SharedJvm;
 import quorumbook.repl.engine.Connections;
+import quorumbook.repl.engine.jvm.ChildJvm;
 import quorumbook.repl.engine.launch.KillReason;
 
-/** Starts the workers of a fault search in one {@link HostJvm}, and replaces that JVM when it is full or has exited. */
+/**
+ * Starts the workers of a fault search in one {@link HostJvm}, and replaces that JVM when it is full or has exited. Their databases are in
+ * one {@link DatabaseJvm}.
+ */
 final class HostJvmGroup implements SharedJvm {
     private final WorkerJvmPool pool;
     private final WorkerContext context;
@@ -24,6 +30,7 @@ final class HostJvmGroup implements SharedJvm {
 
     private final Consumer<HostJvmGroup> onClose;
     private final Deque<HostJvm> hosts = new ConcurrentLinkedDeque<>();
+    private volatile Optional<DatabaseJvm> databases = Optional.empty();
     private volatile boolean closed;
     // Guarded by this.
     private int lastId;
@@ -68,8 +75,10 @@ final class HostJvmGroup implements SharedJvm {
             synchronized (HostJvmGroup.this) {
                 HostJvm chosen = host == null ? hostWithRoom() : host;
                 host = chosen;
-                HostedWorker worker =
-                        new HostedWorker(chosen, ++lastId, client, connections.apply(reach), context, sink);
+                Connections servers = connections
+                        .apply(reach)
+                        .withAddress(databases.map(DatabaseJvm::address).orElse(""));
+                HostedWorker worker = new HostedWorker(chosen, ++lastId, client, servers, context, sink);
                 chosen.open(lastId, worker);
                 return worker;
             }
@@ -81,23 +90,44 @@ final class HostJvmGroup implements SharedJvm {
             hosts.forEach(HostJvm::retire);
             hosts.add(HostJvm.in(pool.take()));
         }
-        // close() takes no lock, so it may have missed the JVM that was just added.
-        if (closed) {
-            close();
-            throw new ClusterException("The check was stopped.");
-        }
+        requireOpen();
         return hosts.getLast();
     }
 
     @Override
+    public Database createDatabase(String script) {
+        return databaseJvm().create(script);
+    }
+
+    private synchronized DatabaseJvm databaseJvm() {
+        if (!closed && databases.isEmpty()) {
+            databases = Optional.of(new DatabaseJvm(pool.take().jvm()));
+        }
+        requireOpen();
+        return databases.orElseThrow();
+    }
+
+    /** Closes again, because {@link #close} takes no lock, and may have missed a JVM that was just added. */
+    private void requireOpen() {
+        if (closed) {
+            close();
+            throw new ClusterException("The check was stopped.");
+        }
+    }
+
+    private Stream<ChildJvm> jvms() {
+        return Stream.concat(hosts.stream().map(HostJvm::jvm), databases.stream().map(DatabaseJvm::jvm));
+    }
+
+    @Override
     public Duration cpu() {
-        return hosts.stream().map(host -> host.jvm().cpu()).reduce(Duration.ZERO, Duration::plus);
+        return jvms().map(ChildJvm::cpu).reduce(Duration.ZERO, Duration::plus);
     }
 
     @Override
     public void close() {
         closed = true;
-        hosts.forEach(host -> host.jvm().kill(KillReason.WORKER_ENDED));
+        jvms().forEach(jvm -> jvm.kill(KillReason.WORKER_ENDED));
         onClose.accept(this);
     }
 }
