@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -63,6 +64,20 @@ public final class OrdinaryTopic {
 
     /** @param data {@link Case#data}, without the traits that the task rules out */
     public OrdinaryTopic(Case run, OrdinaryData data, int partitions) throws Exception {
+        this(run, data, partitions, OrdinaryTopic::draw);
+    }
+
+    /**
+     * A topic with records of your own, for a task that prescribes their form. Only the traits of its offsets come from the data.
+     *
+     * @param own gets this topic, of which only the name is known yet. The last two records must be for partition 0.
+     */
+    public OrdinaryTopic(
+            Case run,
+            OrdinaryData data,
+            int partitions,
+            Function<OrdinaryTopic, List<ProducerRecord<String, String>>> own)
+            throws Exception {
         this.run = run;
         this.data = data;
         this.partitions = partitions;
@@ -70,8 +85,7 @@ public final class OrdinaryTopic {
         if (data.has(Trait.HIGH_OFFSETS, HIGH_OFFSET)) {
             writeAndDeleteOldRecords();
         }
-        List<ProducerRecord<String, String>> drawn = drawOtherPartitions();
-        drawn.addAll(drawFirstPartition());
+        List<ProducerRecord<String, String>> drawn = own.apply(this);
         // A later commit would correct an offset that the gap has made wrong, so the gap is in the last batch.
         if (data.has(Trait.OFFSET_GAP)) {
             write(drawn.subList(0, drawn.size() - 2));
@@ -80,6 +94,12 @@ public final class OrdinaryTopic {
         } else {
             write(drawn);
         }
+    }
+
+    private List<ProducerRecord<String, String>> draw() {
+        List<ProducerRecord<String, String>> drawn = drawOtherPartitions();
+        drawn.addAll(drawFirstPartition());
+        return drawn;
     }
 
     private List<ProducerRecord<String, String>> drawOtherPartitions() {

@@ -27,6 +27,7 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     private static final String ACTUAL = "they are {0}";
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
     private static final Duration REST_OF_A_BATCH = Duration.ofMillis(300);
+    private static final Duration ASYNC_COMMIT = Duration.ofMillis(100);
 
     private final Case run;
     private final Payments payments;
@@ -40,9 +41,13 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
     private volatile boolean zombieResumed;
 
     AddPaymentsScenarios(Case run) throws Exception {
+        this(run, new Payments(run));
+    }
+
+    AddPaymentsScenarios(Case run, Payments payments) throws Exception {
         this.run = run;
-        this.payments = new Payments(run);
-        this.database = new Database(run, Payments.TABLE);
+        this.payments = payments;
+        this.database = new Database(run, payments.table());
         this.group = new WorkerGroup(run, payments.topic());
         this.first = nextConsumer();
         this.link = first.link(NodeId.kafka(1));
@@ -64,6 +69,28 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
                 Disturbance.change("consumer 1 is killed before its next request", this::killAll)
                         .beforeRequest());
         addTwoBatches();
+        restart();
+    }
+
+    void addWaitingPayments() throws Exception {
+        start(first);
+        awaitTotals(() -> false);
+    }
+
+    /** Crashes before the first statement that names this account. */
+    void crashAt(String account) throws Exception {
+        Disturbance crash = Disturbance.change("consumer 1 is killed before its next request", () -> {
+            run.pauseForProgram(ASYNC_COMMIT, "a commit that does not wait arrives");
+            killAll();
+        });
+        run.disturbAlways(
+                first,
+                crash.beforeRequest()
+                        .where(request ->
+                                Database.isStatement(request) && request.details().contains(account)));
+        start(first);
+        awaitTotals(() -> faultInjected);
+        run.stopDisturbing();
         restart();
     }
 

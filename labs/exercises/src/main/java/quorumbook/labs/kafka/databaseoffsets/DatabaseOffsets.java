@@ -54,7 +54,12 @@ public final class DatabaseOffsets extends Exercise {
                                                 .pauseWhileIdle()
                                                 .killSuccessor()
                                                 .rejoin())
-                                .startedEarly())
+                                .startedEarly(),
+                        ADDED.holdsForOrdinaryData("the data is varied", OrdinaryScenarios::addAll)
+                                .parallelism(PARALLELISM),
+                        CRASH.holdsForOrdinaryData(
+                                        "a consumer of varied data crashes", OrdinaryScenarios::crashAtLastPayment)
+                                .parallelism(PARALLELISM))
                 .extended(
                         KafkaFaults.processingThrows(KafkaFaults.MANY_FAILURES, AddPaymentsScenarios::new)
                                 .budget(18)
