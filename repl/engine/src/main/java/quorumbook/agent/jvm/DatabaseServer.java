@@ -55,7 +55,7 @@ final class DatabaseServer extends TcpServer {
                         default -> SERVER.drop(name);
                     };
             return Payload.of(ReplyType.VALUE, result);
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             return Payload.agentFailure(e);
         }
     }

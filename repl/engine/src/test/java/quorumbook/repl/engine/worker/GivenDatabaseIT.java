@@ -23,6 +23,7 @@ import quorumbook.labs.await.Eventually;
 import quorumbook.labs.program.NotRunnableException;
 import quorumbook.labs.program.Program;
 import quorumbook.labs.program.Program.End;
+import quorumbook.labs.program.Programs;
 import quorumbook.labs.program.Reach;
 import quorumbook.labs.program.SharedJvm;
 import quorumbook.repl.engine.Heard;
@@ -86,7 +87,7 @@ final class GivenDatabaseIT {
 
     @Test
     void aKilledInstanceReleasesItsLocksAndCannotCommitInAFinallyBlock() throws Exception {
-        Program killed = start("add(100, 1)");
+        Program killed = start(jvms, "add(100, 1)");
         assertThat(Eventually.holds(TIMEOUT, () -> reports.contains("rows=1"))).isTrue();
 
         killed.kill();
@@ -97,7 +98,7 @@ final class GivenDatabaseIT {
 
     @Test
     void anInstanceThatIsKilledWhileItWaitsForItsOwnLockReleasesIt() throws Exception {
-        Program killed = start("waitForOwnLock()");
+        Program killed = start(jvms, "waitForOwnLock()");
         assertThat(Eventually.holds(TIMEOUT, () -> reports.contains("UPDATE t SET n = 200")))
                 .isTrue();
 
@@ -113,6 +114,20 @@ final class GivenDatabaseIT {
         call("add(5, 0)");
 
         assertThat(database.query(TOTAL)).isEqualTo("10");
+    }
+
+    @Test
+    void pinnedInstancesStayInAFullJvmAndTheOthersStillReachTheDatabase() throws Exception {
+        Programs pinned = jvms.pinned();
+        String timers =
+                "{ for (int i = 0; i < 120; i++) new Timer().schedule(new TimerTask() { public void run() {} }, 600_000); }";
+        start(pinned, timers).awaitEnd(TIMEOUT).orElseThrow();
+        long full = start(pinned, "1").pid();
+
+        assertThat(start(jvms, "1").pid()).isNotEqualTo(full);
+        assertThat(start(pinned, "1").pid()).isEqualTo(full);
+        call("add(5, 0)");
+        assertThat(database.query(TOTAL)).isEqualTo("5");
     }
 
     @Test
@@ -166,11 +181,11 @@ final class GivenDatabaseIT {
         }
     }
 
-    private Program start(String call) throws Exception {
-        return jvms.start("worker", new Reach("", ""), call, report -> reports.add(report.value()));
+    private Program start(Programs place, String call) throws Exception {
+        return place.start("worker", new Reach("", ""), call, report -> reports.add(report.value()));
     }
 
     private End call(String call) throws Exception {
-        return start(call).awaitEnd(TIMEOUT).orElseThrow();
+        return start(jvms, call).awaitEnd(TIMEOUT).orElseThrow();
     }
 }
