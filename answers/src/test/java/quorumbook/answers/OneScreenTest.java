@@ -67,8 +67,8 @@ class OneScreenTest {
                 for (String fault : faultsOfFirstFailure(report)) {
                     assertThat(List.of(screen, Verdicts.page(report)))
                             .as(answer.id())
-                            .allSatisfy(page -> assertThat(page.plainText())
-                                    .containsIgnoringWhitespaces("!  ... " + fault));
+                            .allSatisfy(page ->
+                                    assertThat(page.plainText()).containsIgnoringWhitespaces("!  ... " + fault));
                 }
             }
         }

@@ -188,7 +188,8 @@ public final class OrdinaryData {
         if (has(Trait.HIGH_SEQUENCE)) {
             List<Op> operations = new ArrayList<>();
             for (int used = 0; used < HIGH_SEQUENCE; used++) {
-                operations.add(Op.create(path + "/old", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+                operations.add(
+                        Op.create(path + "/old", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
                 operations.add(Op.delete(path + "/old", -1));
             }
             run.bench().zooKeeper().multi(operations);

@@ -5,7 +5,6 @@ import static quorumbook.labs.kit.OrdinaryData.quoted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -248,7 +247,8 @@ public final class OrdinaryTopic {
         CommonJvm unused = new CommonJvm(run);
         for (String value : crashValues) {
             Worker member = group.member("consumer " + (interrupted.size() + 1))
-                    .holdAt(report -> report.what().equals(WorkerGroup.PROCESSED) && report.value().equals(value));
+                    .holdAt(report -> report.what().equals(WorkerGroup.PROCESSED)
+                            && report.value().equals(value));
             run.step("{0} starts", () -> member.start(call), member.name());
             awaitAll(group, ReportingGroup.ALL_PROCESSED, List.of(value), this::processed);
             run.faultStep(
@@ -279,7 +279,8 @@ public final class OrdinaryTopic {
         List<String> missing = OrdinaryData.subtract(expected, seen);
         while (!missing.isEmpty()) {
             // The first and the last record each end a partition. A program that has read both has little left to do.
-            boolean isReading = missing.contains(expected.get(0)) || missing.contains(expected.get(expected.size() - 1));
+            boolean isReading =
+                    missing.contains(expected.get(0)) || missing.contains(expected.get(expected.size() - 1));
             Patience patience = run.bench().patience();
             Eventually.Sight<List<String>> sight = awaitMore(
                     group, patience, isReading ? Worker.CALL_TIMEOUT : Worker.REACTION_TIMEOUT, actual, seen.size());

@@ -55,6 +55,7 @@ public final class RecordHandler {
                         Call.literal(failures),
                         PERMANENT_ERROR,
                         TRANSIENT_ERROR,
-                        WorkerGroup.PROCESSED, message));
+                        WorkerGroup.PROCESSED,
+                        message));
     }
 }

@@ -75,8 +75,7 @@ public final class Search {
         void run(Case run) throws Exception;
     }
 
-    private Search(
-            SearchSpec spec, List<Scenario> scenarios, Claim claim, List<Claim> alsoTested, Role role) {
+    private Search(SearchSpec spec, List<Scenario> scenarios, Claim claim, List<Claim> alsoTested, Role role) {
         this.spec = spec;
         this.scenarios = scenarios;
         this.claim = claim;

@@ -147,7 +147,11 @@ public final class Worker implements AutoCloseable {
     /** Like {@link #call}, for a collection of texts that may be empty or contain separators. */
     public List<String> callForTexts(Call next) throws NotRunnableException, InterruptedException {
         String result = call(next.as("String.join(\" \", {0}.stream().map(text -> \"‹\" + text + \"›\").toList())"));
-        return TEXT_IN_BRACKETS.matcher(result).results().map(text -> text.group(1)).toList();
+        return TEXT_IN_BRACKETS
+                .matcher(result)
+                .results()
+                .map(text -> text.group(1))
+                .toList();
     }
 
     /** Like {@link #call}, for one text or {@code null}. Returns it {@linkplain OrdinaryData#quoted quoted}, so that the two differ. */

@@ -10,7 +10,8 @@ public final class Causes {
             "{3} lost p{0} to {4}, but moves its offset back from {1} to {2}";
     public static final String IGNORED_HANDLER_ERROR = "the handler throws for {0}, and no retry or send of it follows";
     public static final String IGNORED_COMMIT_FAILURE = "this commit fails, but the processing goes on";
-    public static final String SKIPPED_AFTER_ROLLBACK = "the sum for {0} lacks {1}, and that record is not polled again";
+    public static final String SKIPPED_AFTER_ROLLBACK =
+            "the sum for {0} lacks {1}, and that record is not polled again";
     public static final String ACKNOWLEDGED_UNFINISHED = "this takes {0} out of the queue, but it is not finished";
 
     public static final String IGNORED_EXPIRY = "an expired client stays closed, and its watches are gone";

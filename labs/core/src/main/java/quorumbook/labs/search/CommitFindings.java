@@ -74,12 +74,14 @@ final class CommitFindings {
                                 && lost.target().equals(item.topic() + "-" + item.partition())))
                 .reduce(-1, Math::max);
         int[] rollbacks = IntStream.range(poll + 1, poll < 0 ? 0 : steps.size())
-                .filter(index -> steps.get(index).worker().equals(steps.get(poll).worker()))
+                .filter(index ->
+                        steps.get(index).worker().equals(steps.get(poll).worker()))
                 .takeWhile(index -> !steps.get(index).isCallOf("poll"))
                 .filter(index -> steps.get(index).text().equals("ROLLBACK"))
                 .toArray();
         return rollbacks.length == 1
-                ? Optional.of(new Cause(rollbacks[0], Texts.of(Causes.SKIPPED_AFTER_ROLLBACK, lost.key(), lost.value())))
+                ? Optional.of(
+                        new Cause(rollbacks[0], Texts.of(Causes.SKIPPED_AFTER_ROLLBACK, lost.key(), lost.value())))
                 : Optional.empty();
     }
 

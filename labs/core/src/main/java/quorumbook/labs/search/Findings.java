@@ -44,7 +44,8 @@ final class Findings {
         boolean isNotLinearizable = ConflictingCalls.areCauseOf(failure);
         return findings.refusedSetting(failure)
                 .map(List::of)
-                .orElseGet(() -> findings.marked(isNotLinearizable ? Optional.empty() : findings.cause(failure, writes)));
+                .orElseGet(
+                        () -> findings.marked(isNotLinearizable ? Optional.empty() : findings.cause(failure, writes)));
     }
 
     /**

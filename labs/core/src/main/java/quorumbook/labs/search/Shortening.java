@@ -66,8 +66,9 @@ final class Shortening {
         Dependencies dependencies = new Dependencies(steps);
         boolean isDisturbed = steps.stream().anyMatch(step -> step.kind() == Kind.DISTURBANCE);
         Map<String, List<Step>> byText = IntStream.range(0, steps.size())
-                .filter(index ->
-                        isDisturbed ? steps.get(index).kind() == Kind.DISTURBANCE : dependencies.interruptsAWorker(index))
+                .filter(index -> isDisturbed
+                        ? steps.get(index).kind() == Kind.DISTURBANCE
+                        : dependencies.interruptsAWorker(index))
                 .mapToObj(steps::get)
                 .collect(Collectors.groupingBy(Step::text));
         return byText.values().stream()

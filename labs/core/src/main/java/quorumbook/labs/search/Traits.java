@@ -1,5 +1,6 @@
 package quorumbook.labs.search;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ public final class Traits {
     /** More traits than this say nothing about the cause. */
     private static final int MAX_DESCRIBED = 3;
 
+    /** A Kafka case has about 25 traits, so two rounds find a single one. */
+    private static final int GROUPS = 5;
+
     /** Each suspect has to be confirmed in new JVMs. */
     private static final int MAX_SUSPECTS = 3;
 
@@ -27,16 +31,23 @@ public final class Traits {
         List<Plan> notPassing(List<Plan> candidates) throws Exception;
     }
 
-    /** Plans with fewer traits that probably fail too: single traits, or else all traits without which the case passes. */
+    /**
+     * Plans with fewer traits that probably fail too. It follows the first group of traits that fails, down to single traits. If no group
+     * fails, it keeps the traits without which the case passes.
+     */
     public static List<Plan> shrink(Plan failed, Runner runner) throws Exception {
         List<String> traits = failed.traits();
         if (traits.size() < 2) {
             return List.of();
         }
-        List<Plan> singles = runner.notPassing(
-                traits.stream().map(trait -> failed.withTraits(List.of(trait))).toList());
-        if (!singles.isEmpty()) {
-            return singles.stream().limit(MAX_SUSPECTS).toList();
+        int groupSize = (traits.size() + GROUPS - 1) / GROUPS;
+        List<Plan> suspects = runner.notPassing(Lists.partition(traits, groupSize).stream()
+                .map(failed::withTraits)
+                .toList());
+        if (!suspects.isEmpty()) {
+            List<Plan> plans = new ArrayList<>(shrink(suspects.get(0), runner));
+            plans.addAll(suspects);
+            return plans.subList(0, Math.min(MAX_SUSPECTS, plans.size()));
         }
         List<Plan> stillFailing = runner.notPassing(
                 traits.stream().map(trait -> without(failed, trait)).toList());
@@ -66,7 +77,9 @@ public final class Traits {
 
     /** Whether a failure at these events is in a case with traits. The same scenario has then passed with tidy data. */
     public static boolean explain(History history, List<Integer> failure) {
-        int last = failure.stream().filter(index -> index < history.events().size()).reduce(-1, Math::max);
+        int last = failure.stream()
+                .filter(index -> index < history.events().size())
+                .reduce(-1, Math::max);
         for (int index = last; index >= 0 && !(history.events().get(index) instanceof Event.Phase); index--) {
             if (NOTE.matches(history.events().get(index))) {
                 return true;

@@ -370,7 +370,8 @@ class CounterexampleTest {
     @Test
     void aWalkFoldsTheFaultsThatDoNotFit() {
         events.set(
-                0, new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("walk 7", Event.CaseOutcome.FAILED))));
+                0,
+                new Event.Searched(Instant.EPOCH, List.of(new Event.SearchedCase("walk 7", Event.CaseOutcome.FAILED))));
         for (int worker = 0; worker < 20; worker++) {
             events.add(new Event.Intervened(next(), Event.Intervention.DISTURBANCE, Sentence.of("w{0} dies", worker)));
         }

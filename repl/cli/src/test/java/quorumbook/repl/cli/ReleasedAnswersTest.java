@@ -152,7 +152,8 @@ class ReleasedAnswersTest extends Listening {
 
         assertThat(said()).doesNotContain("Questions:", "This needs you");
         assertThat(Files.readAllLines(file("csv/gradebook.csv")).stream().skip(1))
-                .zipSatisfy(List.of(startsOfRows), (row, start) -> assertThat(row).startsWith(start));
+                .zipSatisfy(
+                        List.of(startsOfRows), (row, start) -> assertThat(row).startsWith(start));
         assertUnchanged(course, "index.jsonl");
     }
 

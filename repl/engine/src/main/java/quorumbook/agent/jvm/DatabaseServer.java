@@ -48,12 +48,11 @@ final class DatabaseServer extends TcpServer {
         String name = Wire.readText(in);
         String sql = Wire.readText(in);
         try {
-            String result =
-                    switch (command) {
-                        case CREATE_DATABASE -> SERVER.create(name, sql);
-                        case QUERY_DATABASE -> SERVER.query(name, sql);
-                        default -> SERVER.drop(name);
-                    };
+            String result = switch (command) {
+                case CREATE_DATABASE -> SERVER.create(name, sql);
+                case QUERY_DATABASE -> SERVER.query(name, sql);
+                default -> SERVER.drop(name);
+            };
             return Payload.of(ReplyType.VALUE, result);
         } catch (SQLException | RuntimeException e) {
             return Payload.agentFailure(e);
@@ -98,7 +97,8 @@ final class DatabaseServer extends TcpServer {
     private String query(String name, String sql) {
         Database database = Objects.requireNonNull(databases.get(name));
         try (Statement statement = database.reader().createStatement()) {
-            // A program may add columns to a given table. But a view in its place could show rows that were never stored.
+            // A program may add columns to a given table. But a view in its place could show rows that were never
+            // stored.
             Set<String> missing = new HashSet<>(database.givenTables());
             missing.removeAll(tables(database.reader()));
             if (!missing.isEmpty()) {

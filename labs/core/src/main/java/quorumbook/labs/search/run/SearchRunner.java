@@ -143,8 +143,7 @@ public final class SearchRunner {
 
     /** Reruns a failed case alone, shrunk if possible. If that does not fail, perhaps due to timing, the whole case is rerun. */
     private CaseResult confirm(Task task, CaseResult first, RunMode shrinking) throws Exception {
-        Duration deadline = executor.now().plus(SHRINKING_LIMIT);
-        for (Plan shrunk : shrink(task.search(), first, shrinking, deadline)) {
+        for (Plan shrunk : shrink(task.search(), first, shrinking)) {
             LOG.info("The failing case was shrunk to {}.", shrunk);
             CaseResult result = runAlone(task.search(), shrunk).result().get();
             if (result.failure().isPresent()) {
@@ -155,17 +154,17 @@ public final class SearchRunner {
     }
 
     /** Smaller plans that probably fail too: a walk with fewer steps, or data with fewer traits. */
-    private List<Plan> shrink(int search, CaseResult first, RunMode mode, Duration deadline) throws Exception {
+    private List<Plan> shrink(int search, CaseResult first, RunMode mode) throws Exception {
         Plan failed = first.trace().plan();
         if (first.failure().isEmpty()) {
             return List.of();
         }
         if (failed.walk().isPresent()) {
+            Duration deadline = executor.now().plus(SHRINKING_LIMIT);
             return List.of(Plan.of(WalkShrinker.shrink(
                     failed.walk().get(), candidates -> failingLike(first, search, candidates, mode, deadline))));
         }
-        // The shortest timeouts would blame a large input for being slow.
-        return Traits.shrink(failed, candidates -> notPassing(search, candidates, RunMode.SHORT_TIMEOUTS, deadline));
+        return Traits.shrink(failed, candidates -> notPassing(search, candidates));
     }
 
     private List<WalkPlan> failingLike(
@@ -177,11 +176,12 @@ public final class SearchRunner {
                 .toList();
     }
 
-    private List<Plan> notPassing(int search, List<Plan> candidates, RunMode mode, Duration deadline)
-            throws InterruptedException {
+    /** Does not use the shortest timeouts, which would blame a large input for being slow. */
+    private List<Plan> notPassing(int search, List<Plan> candidates) throws InterruptedException {
+        Duration deadline = executor.now().plus(SHRINKING_LIMIT);
         List<Plan> failed = new ArrayList<>();
         List<Plan> unfinished = new ArrayList<>(candidates);
-        for (CaseResult result : runUntil(deadline, search, candidates, mode)) {
+        for (CaseResult result : runUntil(deadline, search, candidates, RunMode.SHORT_TIMEOUTS)) {
             unfinished.remove(result.trace().plan());
             if (result.failure().isPresent()) {
                 failed.add(result.trace().plan());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OrdinaryDataSearchTest {
     private static final SearchSpec SEARCH = new SearchSpec("reads", new Strategy.Systematic(1, 24)).asIndependent();
-    private static final List<String> TRAITS = List.of("empty", "equal", "long", "many");
+    private static final List<String> TRAITS = List.of("empty", "equal", "zero", "odd", "new", "long", "many");
 
     private static FakeCases failingIf(Predicate<CaseRun> fails) {
         FakeCases cases = new FakeCases(1, run -> fails.test(run) ? FAIL : PASS);
@@ -51,7 +51,8 @@ class OrdinaryDataSearchTest {
     @Test
     void aTraitThatFailsOnlyBesideOtherCasesIsNotBlamed() {
         FakeCases cases = failingIf(run -> run.plan().traits().contains("many")
-                || (run.plan().traits().contains("empty") && !run.mode().keepsOutput()));
+                || (run.plan().traits().equals(List.of("empty", "equal"))
+                        && !run.mode().keepsOutput()));
 
         assertThat(confirmedTraits(cases)).containsExactly("many");
     }
@@ -59,7 +60,8 @@ class OrdinaryDataSearchTest {
     @Test
     void aTraitWhoseCaseOutlastsTheShrinkingIsStillTried() {
         FakeCases cases = failingIf(run -> run.plan().traits().contains("long"));
-        cases.hangs = run -> run.plan().traits().equals(List.of("long")) && !run.mode().keepsOutput();
+        cases.hangs = run ->
+                run.plan().traits().equals(List.of("long")) && !run.mode().keepsOutput();
 
         assertThat(confirmedTraits(cases)).containsExactly("long");
     }

@@ -33,6 +33,11 @@ final class OrdinaryStems {
                 .map(Event.Reported::value)
                 .toList();
         data.expectSame(REPORTED, expected, reported);
-        data.expectSame(STORED, expected, TopicProbe.log(run.bench(), topic).entries().stream().map(Event.LogEntry::value).toList());
+        data.expectSame(
+                STORED,
+                expected,
+                TopicProbe.log(run.bench(), topic).entries().stream()
+                        .map(Event.LogEntry::value)
+                        .toList());
     }
 }

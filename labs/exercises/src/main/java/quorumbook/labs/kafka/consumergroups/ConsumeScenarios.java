@@ -171,7 +171,11 @@ final class ConsumeScenarios {
     }
 
     static String assignor(Case run, WorkerGroup group) throws Exception {
-        var groups = run.bench().admin().describeConsumerGroups(List.of(group.id())).all().get();
+        var groups = run.bench()
+                .admin()
+                .describeConsumerGroups(List.of(group.id()))
+                .all()
+                .get();
         return groups.values().iterator().next().partitionAssignor();
     }
 

@@ -15,8 +15,7 @@ import quorumbook.labs.search.Causes;
 
 /** The exercise in which the learner's consumers share a topic's partitions, and rebalance with both group protocols. */
 public final class ConsumerGroups extends Exercise {
-    static final Claim PROCESSED = Claim.of(
-                    "records-are-processed", "consume processes the records of all partitions")
+    static final Claim PROCESSED = Claim.of("records-are-processed", "consume processes the records of all partitions")
             .calling("void consume(String topic, String group, String protocol)");
     private static final Claim JOINS = Claim.of(
                     "consumer-joins-the-group", "consume joins the given group with the given protocol")
@@ -82,7 +81,9 @@ public final class ConsumerGroups extends Exercise {
                                 .startedEarly()
                                 .addedLater(),
                         PROCESSED.holdsForOrdinaryData("the data is varied", OrdinaryScenarios::records),
-                        TRACKED.holdsForOrdinaryData("a member loses its only partition", OrdinaryScenarios::lastPartitionIsLost).startedEarly())
+                        TRACKED.holdsForOrdinaryData(
+                                        "a member loses its only partition", OrdinaryScenarios::lastPartitionIsLost)
+                                .startedEarly())
                 .extended(KafkaFaults.searches(
                         run -> new ClickGroup(run, "classic"), run -> new ClickGroup(run, "consumer"))));
     }

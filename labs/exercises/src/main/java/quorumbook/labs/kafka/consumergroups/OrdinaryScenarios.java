@@ -37,10 +37,14 @@ final class OrdinaryScenarios {
             return;
         }
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", run.cluster().bootstrapServers(),
-                "group.id", group.id(),
-                "group.instance.id", "lab",
-                "enable.auto.commit", false);
+                "bootstrap.servers",
+                run.cluster().bootstrapServers(),
+                "group.id",
+                group.id(),
+                "group.instance.id",
+                "lab",
+                "enable.auto.commit",
+                false);
         try (var other = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             run.step("another member joins, and gets the only partition", () -> other.subscribe(List.of(topic.name())));
             group.await("the state", "Stable", ConsumeScenarios.REBALANCE_TIMEOUT, () -> {
@@ -54,7 +58,8 @@ final class OrdinaryScenarios {
         }
     }
 
-    private static void awaitOwns(WorkerGroup group, Worker member, List<Integer> partitions) throws InterruptedException {
+    private static void awaitOwns(WorkerGroup group, Worker member, List<Integer> partitions)
+            throws InterruptedException {
         group.await(
                 "the last report(\"owns\", …) of each member",
                 partitions.toString(),

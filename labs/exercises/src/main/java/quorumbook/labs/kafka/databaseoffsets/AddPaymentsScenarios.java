@@ -86,8 +86,8 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
         run.disturbAlways(
                 first,
                 crash.beforeRequest()
-                        .where(request ->
-                                Database.isStatement(request) && request.details().contains(account)));
+                        .where(request -> Database.isStatement(request)
+                                && request.details().contains(account)));
         start(first);
         awaitTotals(() -> faultInjected);
         run.stopDisturbing();
@@ -101,6 +101,20 @@ final class AddPaymentsScenarios implements KafkaFaults.Service {
             replaceAndResume(nextConsumer());
             finishWithoutZombie();
         }
+    }
+
+    /** Pauses before the first write that names this account. The successor then adds the same payments. */
+    void pauseAt(String account) throws Exception {
+        run.disturbAlways(
+                first,
+                pauseBeforeAStatement()
+                        .where(request -> !request.operation().equals("SELECT")
+                                && request.details().contains(account)));
+        start(first);
+        awaitTotals(() -> faultInjected);
+        run.stopDisturbing();
+        replaceAndResume(nextConsumer());
+        finishWithoutZombie();
     }
 
     /** Resumes the zombie at each SQL statement of its successor. Their batches overlap, and the zombie may write first. */

@@ -59,6 +59,10 @@ public final class DatabaseOffsets extends Exercise {
                                 .parallelism(PARALLELISM),
                         CRASH.holdsForOrdinaryData(
                                         "a consumer of varied data crashes", OrdinaryScenarios::crashAtLastPayment)
+                                .parallelism(PARALLELISM),
+                        ZOMBIE.holdsForOrdinaryData(
+                                        "a consumer of varied data is paused",
+                                        OrdinaryScenarios::pauseAtRefundedPayment)
                                 .parallelism(PARALLELISM))
                 .extended(
                         KafkaFaults.processingThrows(KafkaFaults.MANY_FAILURES, AddPaymentsScenarios::new)

@@ -8,7 +8,7 @@ import quorumbook.labs.kit.OrdinaryData;
 import quorumbook.labs.kit.OrdinaryTopic;
 import quorumbook.labs.kit.Trait;
 
-/** Gives the learner's consumer varied accounts, amounts and offsets: once while nothing fails, and once with a crash. */
+/** Gives the learner's consumer varied accounts, amounts and offsets: while nothing fails, with a crash, and with a zombie. */
 final class OrdinaryScenarios {
     /**
      * One fetch returns at most 1 MB of a partition, so two headers of this size end a poll early. More than 500 payments would do that too,
@@ -28,10 +28,25 @@ final class OrdinaryScenarios {
         new AddPaymentsScenarios(run, write(run)).crashAt(LAST_ACCOUNT);
     }
 
+    /** A total that returns to its old value does not show a zombie that its payment has been added. */
+    static void pauseAtRefundedPayment(Case run) throws Exception {
+        String second = run.data().has("a payment is refunded in full") ? "-50" : "70";
+        OrdinaryData tidyOffsets = run.data().without(Trait.HIGH_OFFSETS, Trait.OFFSET_GAP);
+        OrdinaryTopic topic = new OrdinaryTopic(
+                run,
+                tidyOffsets,
+                2,
+                empty -> List.of(
+                        new ProducerRecord<>(empty.name(), 0, LAST_ACCOUNT, "50"),
+                        new ProducerRecord<>(empty.name(), 0, LAST_ACCOUNT, second)));
+        new AddPaymentsScenarios(run, new Payments(run, topic, 1_000)).pauseAt(LAST_ACCOUNT);
+    }
+
     private static Payments write(Case run) throws Exception {
         OrdinaryData data = run.data().without(Trait.MANY_NAMES);
         OrdinaryTopic topic = new OrdinaryTopic(run, data, 2, empty -> draw(data, empty.name()));
-        // The opening total depends on the seed, and equals no amount, so that a failure is not traced to the wrong record.
+        // The opening total depends on the seed, and equals no amount, so that a failure is not traced to the wrong
+        // record.
         return new Payments(run, topic, 1_000 * data.numbers().get(0));
     }
 

@@ -44,16 +44,22 @@ final class OrdinaryScenarios {
         group.member("consumer 1").start(Call.of("consume", topic.name(), deadLetters, group.id(), handler));
         List<String> expected = new ArrayList<>();
         for (OrdinaryTopic.Entry record : topic.records()) {
-            expected.add(Objects.toString(record.key(), NO_KEY) + "=" + record.value() + " p" + record.partition() + "@" + record.offset());
+            expected.add(Objects.toString(record.key(), NO_KEY) + "=" + record.value() + " p" + record.partition() + "@"
+                    + record.offset());
         }
-        topic.awaitAll(group, PARKED, expected, () -> TopicProbe.committed(run.bench(), deadLetters).stream()
-                .map(OrdinaryScenarios::describe)
-                .toList());
+        topic.awaitAll(
+                group,
+                PARKED,
+                expected,
+                () -> TopicProbe.committed(run.bench(), deadLetters).stream()
+                        .map(OrdinaryScenarios::describe)
+                        .toList());
         group.awaitCommitted(topic.name(), topic.ends(), Worker.CALL_TIMEOUT, () -> false);
     }
 
     private static String describe(TopicRecord letter) {
         return letter.key().orElse(NO_KEY) + "=" + letter.value().orElse("null") + " p"
-                + letter.headers().get("origin-partition") + "@" + letter.headers().get("origin-offset");
+                + letter.headers().get("origin-partition") + "@"
+                + letter.headers().get("origin-offset");
     }
 }

@@ -52,8 +52,11 @@ public final class FirstClient extends Exercise {
                                 .addedLater(),
                         SENT.holdsForOrdinaryData("sendAll gets varied entries", SendAllScenarios::ordinaryEntries),
                         ALL_READ.holdsForOrdinaryData("readAll gets varied records", ReadAllScenarios::ordinaryRecords))
-                .onFailure(SendAllScenarios.EACH_ENTRY, "When sendAll returned, the topic did not have exactly the given records.")
-                .onFailure(ReadAllScenarios.EACH_VALUE, "readAll did not return each of the topic's values exactly once.")
+                .onFailure(
+                        SendAllScenarios.EACH_ENTRY,
+                        "When sendAll returned, the topic did not have exactly the given records.")
+                .onFailure(
+                        ReadAllScenarios.EACH_VALUE, "readAll did not return each of the topic's values exactly once.")
                 .onFailure(ReadAllScenarios.BOTH_PARTITIONS, "readAll did not finish on a topic with two partitions.")
                 .onFailure(TwoPartitionsScenario.ALL_STORED, "sendAll returned before the broker had all the records.")
                 .onFailure(ReadAllScenarios.KEEPS_POLLING, "readAll returned fewer values than the topic has.")

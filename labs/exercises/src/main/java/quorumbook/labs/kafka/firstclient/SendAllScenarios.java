@@ -79,7 +79,8 @@ final class SendAllScenarios {
             producer.call(Call.of("sendAll", topic, Map.of()));
         }
         producer.call(Call.of("sendAll", topic, records));
-        List<String> expected = records.entrySet().stream().map(Object::toString).toList();
+        List<String> expected =
+                records.entrySet().stream().map(Object::toString).toList();
         data.expectSame(EACH_ENTRY, expected, storedEntries(run, topic));
     }
 

@@ -55,8 +55,11 @@ public final class Idempotence extends Exercise {
                                         Message.of("requests are lost for over {0} s", Outage.LENGTH.toSeconds()),
                                         run -> new PublishScenarios(run).loseAllRequests())
                                 .startedEarly(),
-                        WRITTEN.holdsForOrdinaryData("the data is varied", run -> new PublishScenarios(run).ordinaryValues()),
-                        NO_GAP.holdsForOrdinaryData("the list may be long", run -> new PublishScenarios(run).longListInAnOutage()).startedEarly()));
+                        WRITTEN.holdsForOrdinaryData(
+                                "the data is varied", run -> new PublishScenarios(run).ordinaryValues()),
+                        NO_GAP.holdsForOrdinaryData(
+                                        "the list may be long", run -> new PublishScenarios(run).longListInAnOutage())
+                                .startedEarly()));
     }
 
     @Override
@@ -71,7 +74,9 @@ public final class Idempotence extends Exercise {
                 .onFailure(
                         "publish waits until the broker has acknowledged all records",
                         "publish returned before the broker had acknowledged all records.")
-                .onFailure(PublishScenarios.WAITS_FOR_ROOM, "Your producer gives up too soon if a long list fills its buffer.")
+                .onFailure(
+                        PublishScenarios.WAITS_FOR_ROOM,
+                        "Your producer gives up too soon if a long list fills its buffer.")
                 .onFailure(PublishScenarios.EACH_VALUE, "publish did not write each value exactly once and in order.")
                 .onFailure(
                         "the topic has {0} records: {1}",

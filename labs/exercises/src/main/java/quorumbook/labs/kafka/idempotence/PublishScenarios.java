@@ -58,7 +58,8 @@ final class PublishScenarios {
         if (data.has("the list is empty")) {
             publish(List.of());
         }
-        run.disturbAlways(producer, Disturbance.lostReply().on(RequestKind.PRODUCE).where(request -> !run.wasDisturbed()));
+        run.disturbAlways(
+                producer, Disturbance.lostReply().on(RequestKind.PRODUCE).where(request -> !run.wasDisturbed()));
         publish(list);
         if (data.has("the same list is published twice")) {
             publish(list);
@@ -74,7 +75,8 @@ final class PublishScenarios {
         }
         beginOutage();
         IntStream.range(0, LONG_LIST).forEach(index -> values.add("pay" + index));
-        producer.start(publishing("java.util.stream.IntStream.range(0, %d).mapToObj(n -> \"pay\" + n).toList()".formatted(LONG_LIST)));
+        producer.start(publishing(
+                "java.util.stream.IntStream.range(0, %d).mapToObj(n -> \"pay\" + n).toList()".formatted(LONG_LIST)));
         // A program that waits for each record is slow but right, so it gets more time as long as it makes progress.
         long before = -1;
         while (producer.end().isEmpty() && acknowledgements() > before && before < LONG_LIST) {
@@ -94,7 +96,8 @@ final class PublishScenarios {
     private void beginOutage() {
         Outage outage = new Outage();
         run.disturbAlways(
-                producer, Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
+                producer,
+                Disturbance.lostRequest().on(RequestKind.PRODUCE).where(request -> outage.losesNextRequest()));
     }
 
     void delayAReply() throws Exception {
@@ -172,7 +175,8 @@ final class PublishScenarios {
 
     private PublishScenarios publish(List<String> next) throws Exception {
         values.addAll(next);
-        producer.call(publishing(Call.of("java.util.Arrays.asList", next.toArray()).java()));
+        producer.call(
+                publishing(Call.of("java.util.Arrays.asList", next.toArray()).java()));
         return this;
     }
 

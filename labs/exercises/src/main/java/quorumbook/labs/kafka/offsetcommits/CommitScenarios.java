@@ -224,7 +224,8 @@ final class CommitScenarios {
     static void lastPollIsFull(Case run) throws Exception {
         int count = run.data().has("the records fill their last poll exactly") ? FULL_POLL : 1;
         String topic = Topics.fresh(run, "full", 1);
-        List<String> values = IntStream.range(0, count).mapToObj(offset -> "order-" + offset).toList();
+        List<String> values =
+                IntStream.range(0, count).mapToObj(offset -> "order-" + offset).toList();
         Topics.append(run.bench(), topic, 1, values);
         WorkerGroup group = new WorkerGroup(run, topic);
         group.member("consumer 1").start(Call.of("atLeastOnce", topic, group.id()));

@@ -242,12 +242,18 @@ final class ConsumeScenarios {
         }
     }
 
-    private static void runAndStop(Case run, CommonJvm jvm, WorkerGroup group, Worker member, Trial.Action meanwhile) throws Exception {
+    private static void runAndStop(Case run, CommonJvm jvm, WorkerGroup group, Worker member, Trial.Action meanwhile)
+            throws Exception {
         String property = group.id() + member.name();
-        Call running = Call.of("System.getProperty", property).as("(java.util.function.BooleanSupplier) () -> {0} == null");
-        run.step("{0} starts", () -> member.start(Call.of("consume", group.id(), group.id(), "a", running)), member.name());
+        Call running =
+                Call.of("System.getProperty", property).as("(java.util.function.BooleanSupplier) () -> {0} == null");
+        run.step(
+                "{0} starts",
+                () -> member.start(Call.of("consume", group.id(), group.id(), "a", running)), member.name());
         meanwhile.run();
-        run.step("{0} is asked to stop", () -> jvm.evaluate(Call.of("System.setProperty", property, "stop")), member.name());
+        run.step(
+                "{0} is asked to stop",
+                () -> jvm.evaluate(Call.of("System.setProperty", property, "stop")), member.name());
         member.awaitReturn();
     }
 

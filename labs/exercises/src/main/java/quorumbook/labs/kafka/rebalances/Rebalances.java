@@ -75,7 +75,10 @@ public final class Rebalances extends Exercise {
                                         run -> ConsumeScenarios.moveWhileBusy(run, BusyMember.Slow.COMMITS))
                                 .startedEarly()
                                 .addedLater(),
-                        NONE_LOST.holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords).parallelism(PARALLELISM).startedEarly())
+                        NONE_LOST
+                                .holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords)
+                                .parallelism(PARALLELISM)
+                                .startedEarly())
                 .extended(KafkaFaults.searches(ConsumeScenarios::groupThatIsNeverStopped)));
     }
 

@@ -56,12 +56,14 @@ final class WorkScenarios implements KafkaFaults.Service {
         Map<String, Integer> failures = new HashMap<>();
         run.data().values().forEach(value -> failures.put(value, 1));
         topic.values().stream().limit(FAILING_IN_BACKLOG).forEach(value -> failures.put(value, 1));
-        workers.member("worker 1").start(Call.of("work", topic.name(), workers.id(), RecordHandler.failing(List.of(), failures)));
+        workers.member("worker 1")
+                .start(Call.of("work", topic.name(), workers.id(), RecordHandler.failing(List.of(), failures)));
         topic.awaitProcessed(workers);
         group.awaitNoLag(
                 workers,
                 new TopicPartition(topic.name(), 0),
-                () -> run.step("more records arrive", () -> Topics.append(run.bench(), topic.name(), 1, List.of("late"))),
+                () -> run.step(
+                        "more records arrive", () -> Topics.append(run.bench(), topic.name(), 1, List.of("late"))),
                 () -> false);
         List<String> done = new ArrayList<>(topic.processed());
         done.removeIf("late"::equals);

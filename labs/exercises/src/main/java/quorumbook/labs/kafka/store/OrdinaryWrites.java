@@ -20,6 +20,9 @@ final class OrdinaryWrites {
 
     private static final int WRITES_PER_CALL = 10;
 
+    /** Neither a string literal nor the result of a call can be that long. */
+    private static final Call DOCUMENT = new Call("text", "\"long\".repeat(17_000)");
+
     private final Case run;
     private final Stage stage;
     private final Store store;
@@ -46,17 +49,17 @@ final class OrdinaryWrites {
         }
         if (data.has("one poll returns only a part of the log")) {
             // A fetch reads one segment, and each record now begins a new one.
-            KafkaConfigs.set(run.bench(), new ConfigResource(ConfigResource.Type.TOPIC, store.logTopic()), "segment.ms", 1);
+            KafkaConfigs.set(
+                    run.bench(), new ConfigResource(ConfigResource.Type.TOPIC, store.logTopic()), "segment.ms", 1);
         }
         Map<String, String> entries = new LinkedHashMap<>(data.entries());
         if (data.has("a value is the word null")) {
             entries.put("word", "null");
         }
         writeEach(writer, entries);
-        if (data.has("a value has more than 64 KB")) {
-            // A string literal cannot be that long.
-            writer.call(Call.of("put", "large", "document", new Call("text", "\"long\".repeat(17_000)")));
-            entries.put("document", "long".repeat(17_000));
+        boolean hasDocument = data.has("a value has more than 64 KB");
+        if (hasDocument) {
+            writer.call(Call.of("put", "large", "document", DOCUMENT));
         }
         if (stage == Stage.SNAPSHOTS) {
             store.call(writer, StoreCall.SNAPSHOT);
@@ -64,6 +67,9 @@ final class OrdinaryWrites {
         Worker reader = store.addInstance();
         for (Map.Entry<String, String> entry : entries.entrySet()) {
             awaitValue(reader, entry.getKey(), entry.getValue());
+        }
+        if (hasDocument) {
+            reader.expect(Call.of("compareAndSet", "shorten", "document", DOCUMENT, "short"), true);
         }
         if (stage == Stage.RETRIES || stage == Stage.SNAPSHOTS) {
             store.expect(reader, early, "true");
@@ -73,7 +79,8 @@ final class OrdinaryWrites {
     private void writeMany(Worker writer) throws Exception {
         Call put = Call.of("put", new Call("id", "stem + each"), "count", "0");
         for (int first = 0; first < MANY_WRITES; first += WRITES_PER_CALL) {
-            writer.call(put.as("{ String stem = \"w%dn\"; for (int each = 0; each < %d; each++) {0}; }".formatted(first, WRITES_PER_CALL)));
+            writer.call(put.as("{ String stem = \"w%dn\"; for (int each = 0; each < %d; each++) {0}; }"
+                    .formatted(first, WRITES_PER_CALL)));
         }
     }
 
@@ -92,7 +99,11 @@ final class OrdinaryWrites {
     private void awaitValue(Worker instance, String key, String value) throws Exception {
         Call get = Call.of("get", key);
         if (stage == Stage.REPLICATE) {
-            run.bench().patience().holds(Worker.REACTION_TIMEOUT, () -> instance.callForQuoted(get).equals(OrdinaryData.quoted(value)));
+            run.bench()
+                    .patience()
+                    .holds(
+                            Worker.REACTION_TIMEOUT,
+                            () -> instance.callForQuoted(get).equals(OrdinaryData.quoted(value)));
         }
         instance.expectText(get, value);
     }

@@ -96,10 +96,12 @@ final class ConvertScenarios implements KafkaFaults.Service {
                         .where(request -> successfulRequests(run, first, COMMIT) > 0 && !crashed.getAndSet(true)));
         first.start(convert);
         List<String> expected = input.records().stream()
-                .map(record -> Objects.toString(record.key(), NO_KEY) + "=" + record.value().toUpperCase(Locale.ROOT))
+                .map(record -> Objects.toString(record.key(), NO_KEY) + "="
+                        + record.value().toUpperCase(Locale.ROOT))
                 .toList();
         Callable<List<String>> results = () -> TopicProbe.committed(run.bench(), output).stream()
-                .map(result -> result.key().orElse(NO_KEY) + "=" + result.value().orElse("null"))
+                .map(result ->
+                        result.key().orElse(NO_KEY) + "=" + result.value().orElse("null"))
                 .toList();
         input.awaitAll(group, "each result appears once", expected, results);
         group.awaitCommitted(input.name(), input.ends(), Worker.CALL_TIMEOUT, () -> false);

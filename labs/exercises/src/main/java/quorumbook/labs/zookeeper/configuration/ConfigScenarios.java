@@ -237,7 +237,8 @@ final class ConfigScenarios {
         Map<String, String> settings = settings(0);
         publishedSettings.addAll(Collections.nCopies(MANY_REVISIONS, settings.toString()));
         Call each = Call.of("publish", path, new Call("revision", "revision"), settings);
-        publisher.call(each.as("{ for (int revision = 1; revision <= %d; revision++) {0}; }".formatted(MANY_REVISIONS)));
+        publisher.call(
+                each.as("{ for (int revision = 1; revision <= %d; revision++) {0}; }".formatted(MANY_REVISIONS)));
     }
 
     void subscriberSurvives(ZooKeeperFaults faults) throws Exception {

@@ -63,7 +63,8 @@ public final class Discovery extends Exercise {
                         OFFLINE_DROPPED.holdsInWalks(
                                 "faults and changes come in a random order",
                                 (run, walk) -> new DiscoverScenarios(run).walk(walk)),
-                        OFFLINE_DROPPED.holdsForOrdinaryData("the data is varied", DiscoverScenarios::ordinaryAddresses))
+                        OFFLINE_DROPPED.holdsForOrdinaryData(
+                                "the data is varied", DiscoverScenarios::ordinaryAddresses))
                 .extended(ZooKeeperFaults.searches((run, faults) -> new DiscoverScenarios(run).survivesFaults(faults)))
                 .onFailure("pick(…)", "Repeated calls of pick() did not return exactly the instances that are online.")
                 .onFailure(

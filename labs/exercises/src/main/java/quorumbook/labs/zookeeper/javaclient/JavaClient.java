@@ -116,7 +116,9 @@ public final class JavaClient extends Exercise {
             client.expectText(Call.of("read", path), entry.getValue());
         }
         if (data.has("a znode has no data")) {
-            String bare = run.bench().zooKeeper().create(app + "/bare", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            String bare = run.bench()
+                    .zooKeeper()
+                    .create(app + "/bare", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.expectText(Call.of("read", bare), "");
             run.charge(OVERWRITES, () -> expectPut(run, client, bare, "tea"));
         }

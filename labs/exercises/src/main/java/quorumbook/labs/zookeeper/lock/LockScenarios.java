@@ -167,7 +167,9 @@ final class LockScenarios {
         if (data.has("an instance calls work again after it has lost the lock")) {
             lock.second.startAgain();
             lock.second.awaitAllowedPosition();
-            run.step("another client deletes the znode of instance 2", () -> lock.queue.remove(lock.queue.entries().get(0).name()));
+            run.step(
+                    "another client deletes the znode of instance 2",
+                    () -> lock.queue.remove(lock.queue.entries().get(0).name()));
             lock.second.resume();
             run.charge(Lock.STOPS, lock.second::expectToStop);
             workAgain(run, lock, znode);

@@ -53,7 +53,9 @@ final class GroupScenarios {
     static void ordinaryMembers(Case run) throws Exception {
         OrdinaryData data = run.data();
         String name = data.name();
-        String other = data.has(Trait.PREFIX, OrdinaryData.quoted(name), OrdinaryData.quoted(name + "-2")) ? name + "-2" : "db";
+        String other = data.has(Trait.PREFIX, OrdinaryData.quoted(name), OrdinaryData.quoted(name + "-2"))
+                ? name + "-2"
+                : "db";
         new GroupScenarios(run, data.freshZnode("group"), name, other).ordinaryStatuses(data);
     }
 
@@ -65,7 +67,9 @@ final class GroupScenarios {
         if (data.has(Trait.EMPTY_VALUE)) {
             runAndConverge(() -> first.setStatus(""));
         }
-        run.charge(Membership.REJOINS, () -> runAndConverge(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expectedStatuses))));
+        run.charge(
+                Membership.REJOINS,
+                () -> runAndConverge(() -> first.expire(() -> monitor.awaitReport(MEMBERS, expectedStatuses))));
         runAndConverge(first::leave);
         runAndConverge(second::changeStatus);
     }

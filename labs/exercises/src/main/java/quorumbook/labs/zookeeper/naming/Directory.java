@@ -53,10 +53,18 @@ final class Directory {
         String own = data.has("an address is a URL") ? "https://eu-1.shop:8443/订单?a=b,c_d|e" : "10.0.0.2:8080";
         Worker instance = run.worker("instance 1");
         // A program reads its own address back only after a lost reply.
-        run.disturbAlways(instance, Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
+        run.disturbAlways(
+                instance, Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
         instance.call(Call.of("register", service, own));
         List<String> children = run.bench().zooKeeper().getChildren(service, false);
-        run.charge(Naming.ONE_ENTRY, () -> run.expect(children.size() == 1, "each living instance has one ephemeral znode", "living instances: {0}; ephemeral znodes: {1}", 1, children));
+        run.charge(
+                Naming.ONE_ENTRY,
+                () -> run.expect(
+                        children.size() == 1,
+                        "each living instance has one ephemeral znode",
+                        "living instances: {0}; ephemeral znodes: {1}",
+                        1,
+                        children));
         List<String> addresses = new ArrayList<>(data.values());
         if (data.has("there are more than ten instances")) {
             for (int port = 8080; port < 8090; port++) {

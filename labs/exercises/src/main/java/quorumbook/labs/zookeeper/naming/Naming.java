@@ -28,8 +28,7 @@ public final class Naming extends Exercise {
     private static final Claim LISTS_LIVE_INSTANCES = Claim.of(
                     "lookup-lists-the-living", "lookup lists only the living instances")
             .after(WORKS);
-    static final Claim ONE_ENTRY = Claim.of(
-                    "one-entry-after-a-lost-reply", "a lost reply leaves no second entry")
+    static final Claim ONE_ENTRY = Claim.of("one-entry-after-a-lost-reply", "a lost reply leaves no second entry")
             .after(LISTS_LIVE_INSTANCES);
     static final Claim REGISTERED = Claim.of(
                     "registered-after-a-lost-request",
@@ -77,7 +76,8 @@ public final class Naming extends Exercise {
 
     private static Builder withHeadlines(Builder exercise) {
         return exercise.onFailure("lookup(…)", "lookup did not return exactly the addresses of the living instances.")
-                .onFailure(Directory.EACH_ADDRESS, "lookup did not return exactly the addresses of the living instances.")
+                .onFailure(
+                        Directory.EACH_ADDRESS, "lookup did not return exactly the addresses of the living instances.")
                 .onFailure("each registration gets a new id", "Two registrations got the same id.")
                 .onFailure(
                         "a registration that returned has one znode, and one that threw has none",

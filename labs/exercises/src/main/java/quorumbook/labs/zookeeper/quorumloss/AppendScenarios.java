@@ -74,7 +74,8 @@ record AppendScenarios(NodeId leader, ZooKeeper reader) {
         }
         for (String id : data.names()) {
             AtomicBoolean isFirst = new AtomicBoolean(true);
-            run.disturbAlways(client, Disturbance.lostRequest().on(RequestKind.WRITE).where(write -> isFirst.getAndSet(false)));
+            run.disturbAlways(
+                    client, Disturbance.lostRequest().on(RequestKind.WRITE).where(write -> isFirst.getAndSet(false)));
             client.call(Call.of("append", log, id));
             expectOnce(run, log, id);
         }

@@ -76,7 +76,8 @@ final class Stages {
 
     static Exercise.Builder define(Exercise.Builder stage) {
         return stage.stageOf(PROJECT)
-                .onFailure(OrdinaryJobsScenario.WITHIN_LIMIT, "A request or reply of your code exceeded the size limit.")
+                .onFailure(
+                        OrdinaryJobsScenario.WITHIN_LIMIT, "A request or reply of your code exceeded the size limit.")
                 .onFailure(
                         "each unfinished task is assigned to a live worker",
                         "Your master left a task without a live worker.")

@@ -49,7 +49,8 @@ final class RegisterScenarios {
     /** The program has to look for its own znode only after a lost reply. */
     static void lossInOrdinaryFolder(Case run) throws Exception {
         Registration program = inOrdinaryFolder(run);
-        run.disturbAlways(program.worker(), Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
+        run.disturbAlways(
+                program.worker(), Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
         program.start();
         program.expectAtMostOneEntry();
     }

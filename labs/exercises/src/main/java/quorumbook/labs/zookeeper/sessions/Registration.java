@@ -61,7 +61,8 @@ final class Registration {
     }
 
     static Registration observe(Case run, String folder) throws Exception {
-        Registration program = new Registration(run, folder, run.client(run.cluster().connectString()));
+        Registration program =
+                new Registration(run, folder, run.client(run.cluster().connectString()));
         program.observer.addWatch(program.folder, program::onWatchEvent, AddWatchMode.PERSISTENT_RECURSIVE);
         return program;
     }
@@ -70,7 +71,9 @@ final class Registration {
     void addOther(String name) throws Exception {
         String path = folder + "/" + name;
         otherPaths.add(path);
-        run.step("another instance registers as {0}", () -> Znodes.create(run.bench(), path, "", CreateMode.EPHEMERAL), name);
+        run.step(
+                "another instance registers as {0}",
+                () -> Znodes.create(run.bench(), path, "", CreateMode.EPHEMERAL), name);
     }
 
     void expectOthersUntouched() throws Exception {

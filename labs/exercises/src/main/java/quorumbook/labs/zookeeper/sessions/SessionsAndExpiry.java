@@ -60,7 +60,11 @@ public final class SessionsAndExpiry extends Exercise {
                                 .budget(6)
                                 .startedEarly()
                                 .addedLater(),
-                        RENEWED.holdsForOrdinaryData("the data is varied", RegisterScenarios::ordinaryFolder, RegisterScenarios::lossInOrdinaryFolder).startedEarly())
+                        RENEWED.holdsForOrdinaryData(
+                                        "the data is varied",
+                                        RegisterScenarios::ordinaryFolder,
+                                        RegisterScenarios::lossInOrdinaryFolder)
+                                .startedEarly())
                 .extended(ZooKeeperFaults.searches(RegisterScenarios::registerUnderFaults)));
     }
 

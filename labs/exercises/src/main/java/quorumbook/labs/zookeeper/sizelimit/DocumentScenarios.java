@@ -193,7 +193,9 @@ final class DocumentScenarios {
     private static long subtreeSize(Case run, String path) throws Exception {
         ZooKeeper client = run.bench().zooKeeper();
         try {
-            long bytes = Optional.ofNullable(client.exists(path, false)).map(Stat::getDataLength).orElse(0);
+            long bytes = Optional.ofNullable(client.exists(path, false))
+                    .map(Stat::getDataLength)
+                    .orElse(0);
             for (String child : client.getChildren(path, false)) {
                 bytes += subtreeSize(run, path + "/" + child);
             }

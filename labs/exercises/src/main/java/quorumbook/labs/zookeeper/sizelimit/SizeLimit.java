@@ -72,7 +72,8 @@ public final class SizeLimit extends Exercise {
                         CLEANS_UP
                                 .holdsWhen("five documents were stored", DocumentScenarios::manyStores)
                                 .parallelism(1),
-                        LOADED.holdsForOrdinaryData("the data is varied", DocumentScenarios::ordinaryDocuments).parallelism(PARALLELISM))
+                        LOADED.holdsForOrdinaryData("the data is varied", DocumentScenarios::ordinaryDocuments)
+                                .parallelism(PARALLELISM))
                 .extended(ZooKeeperFaults.searches(
                         DocumentScenarios::storeUnderFaults, DocumentScenarios::loadUnderFaults)));
     }

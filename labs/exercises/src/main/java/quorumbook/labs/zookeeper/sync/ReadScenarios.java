@@ -113,7 +113,9 @@ record ReadScenarios(NodeId follower, ZooKeeper writer, ZooKeeper followerClient
         data.raiseVersion(path);
         Worker reader = reader(run);
         for (String text : data.values()) {
-            run.step("another client sets the value {0}", () -> writer.setData(path, text.getBytes(UTF_8), -1), OrdinaryData.quoted(text));
+            run.step(
+                    "another client sets the value {0}",
+                    () -> writer.setData(path, text.getBytes(UTF_8), -1), OrdinaryData.quoted(text));
             reader.expectText(Call.of("readLatest", path), text);
         }
     }

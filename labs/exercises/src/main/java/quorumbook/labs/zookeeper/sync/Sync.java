@@ -55,7 +55,9 @@ public final class Sync extends Exercise {
                                         run -> run.shared(ReadScenarios.class).lagging(run))
                                 .alsoTests(NO_WRITE)
                                 .parallelism(1),
-                        WORKS.holdsForOrdinaryData("the data is varied", run -> run.shared(ReadScenarios.class).ordinaryTexts(run)))
+                        WORKS.holdsForOrdinaryData(
+                                "the data is varied",
+                                run -> run.shared(ReadScenarios.class).ordinaryTexts(run)))
                 .extended(ZooKeeperFaults.searches(
                         (run, faults) -> run.shared(ReadScenarios.class).readUnderFaults(run, faults))));
     }

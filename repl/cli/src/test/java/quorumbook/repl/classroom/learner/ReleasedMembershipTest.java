@@ -50,7 +50,8 @@ class ReleasedMembershipTest {
 
         assertThat(ana.name()).isEqualTo("Ana");
         assertThat(ana.state()).isEqualTo(Membership.State.JOINED);
-        assertThat(ana.stored().orElseThrow()).containsExactly(entry("zookeeper/tree", Welcome.digest(handedIn("Ana"))));
+        assertThat(ana.stored().orElseThrow())
+                .containsExactly(entry("zookeeper/tree", Welcome.digest(handedIn("Ana"))));
         assertThat(ana.dueDates()).singleElement().satisfies(week -> {
             assertThat(week.due()).isEqualTo("2027-01-09T12:25:00Z");
             assertThat(week.handedIn()).containsExactly(entry("zookeeper/tree", Timing.CLASS_WAS_OFF));

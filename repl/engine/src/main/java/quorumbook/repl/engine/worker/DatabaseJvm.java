@@ -78,7 +78,8 @@ final class DatabaseJvm {
             }
             return Wire.readText(reply);
         } catch (JvmExitedException e) {
-            throw new ClusterException(Texts.of("The JVM of the database {0}.", e.exit().description()), e);
+            throw new ClusterException(
+                    Texts.of("The JVM of the database {0}.", e.exit().description()), e);
         } catch (IOException e) {
             throw failure(e);
         }

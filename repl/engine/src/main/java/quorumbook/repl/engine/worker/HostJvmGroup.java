@@ -116,7 +116,8 @@ final class HostJvmGroup implements SharedJvm {
     }
 
     private Stream<ChildJvm> jvms() {
-        return Stream.concat(hosts.stream().map(HostJvm::jvm), databases.stream().map(DatabaseJvm::jvm));
+        return Stream.concat(
+                hosts.stream().map(HostJvm::jvm), databases.stream().map(DatabaseJvm::jvm));
     }
 
     @Override
