@@ -299,6 +299,7 @@ public final class OrdinaryTopic {
             WorkerGroup group, Patience patience, Duration timeout, Callable<List<String>> actual, int size)
             throws Exception {
         boolean repeatsEndlessly = size > MAX_READINGS * records.size();
+        int failures = transientFailures();
         Eventually.Sight<List<String>> sight = run.poll(
                 patience,
                 timeout,
@@ -307,6 +308,7 @@ public final class OrdinaryTopic {
                     return actual.call();
                 },
                 now -> (now.size() > size && !repeatsEndlessly)
+                        || transientFailures() > failures
                         || group.failedMember().isPresent());
         if (sight.failure().isPresent()) {
             throw sight.failure().get();
@@ -316,5 +318,10 @@ public final class OrdinaryTopic {
             failed.get().awaitReturn();
         }
         return sight;
+    }
+
+    /** A program that works through records whose processing fails makes progress too. */
+    private int transientFailures() {
+        return run.evidence().reports(RecordHandler.TRANSIENT_ERROR).size();
     }
 }

@@ -38,7 +38,9 @@ final class OrdinaryScenarios {
                 2,
                 empty -> List.of(
                         new ProducerRecord<>(empty.name(), 0, LAST_ACCOUNT, "50"),
-                        new ProducerRecord<>(empty.name(), 0, LAST_ACCOUNT, second)));
+                        new ProducerRecord<>(empty.name(), 0, LAST_ACCOUNT, second),
+                        // Without a further payment, the totals would be right before the consumer starts.
+                        new ProducerRecord<>(empty.name(), 0, "ana", "30")));
         new AddPaymentsScenarios(run, new Payments(run, topic, 1_000)).pauseAt(LAST_ACCOUNT);
     }
 

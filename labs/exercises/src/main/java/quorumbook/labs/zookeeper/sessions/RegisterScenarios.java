@@ -19,6 +19,8 @@ import quorumbook.labs.kit.ZooKeeperFaults;
  * session that the program opens after an expiry, because a program may treat that session differently.
  */
 final class RegisterScenarios {
+    private static final String OTHERS = "other instances have znodes in the folder";
+
     private RegisterScenarios() {}
 
     static void start(Case run) throws Exception {
@@ -49,8 +51,13 @@ final class RegisterScenarios {
     /** The program has to look for its own znode only after a lost reply. */
     static void lossInOrdinaryFolder(Case run) throws Exception {
         Registration program = inOrdinaryFolder(run);
-        run.disturbAlways(
-                program.worker(), Disturbance.lostReply().on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
+        boolean hasOthers = run.data().has(OTHERS);
+        Disturbance loss = Disturbance.disconnection("the connection is lost, and this reply never arrives", () -> {
+            if (hasOthers) {
+                program.addOtherLikeOwn();
+            }
+        });
+        run.disturbAlways(program.worker(), loss.on(RequestKind.CREATE).where(request -> !run.wasDisturbed()));
         program.start();
         program.expectAtMostOneEntry();
     }
@@ -60,7 +67,7 @@ final class RegisterScenarios {
         String folder = data.freshZnode("members");
         data.raiseSequence(folder);
         Registration program = Registration.observe(run, folder);
-        if (data.has("other instances have znodes in the folder")) {
+        if (data.has(OTHERS)) {
             // One name is before the program's in any order, and one after it.
             program.addOther("0-0000000000");
             program.addOther("zz-2000000000");

@@ -76,6 +76,16 @@ final class Registration {
                 () -> Znodes.create(run.bench(), path, "", CreateMode.EPHEMERAL), name);
     }
 
+    /** If the program's znode is sequential, registers a later instance of the same program. */
+    void addOtherLikeOwn() throws Exception {
+        WatchQueue.drain(observer);
+        for (String own : List.copyOf(existingPaths)) {
+            if (own.matches(".*\\d{10}")) {
+                addOther(name(own).replaceFirst("\\d{10}$", "2000000000"));
+            }
+        }
+    }
+
     void expectOthersUntouched() throws Exception {
         for (String path : otherPaths) {
             run.expect(observer.exists(path, false) != null, OTHERS_STAY, "{0} is gone", name(path));
