@@ -1,5 +1,5 @@
 // caught by: no-gap-after-a-lost-request
-// With max.block.ms=5000, send fails if a long list fills the buffer during an outage.
+// With max.block.ms=10000, send fails if a long list fills the buffer during an outage.
 import java.util.concurrent.atomic.AtomicReference;
 
 void publish(String topic, List<String> values) throws Exception {
@@ -9,7 +9,7 @@ void publish(String topic, List<String> values) throws Exception {
     settings.put("acks", "all");
     settings.put("delivery.timeout.ms", "600000");
     settings.put("buffer.memory", "2097152");
-    settings.put("max.block.ms", "5000"); // do not hang for a minute if the address is wrong
+    settings.put("max.block.ms", "10000"); // do not hang for a minute if the address is wrong
     AtomicReference<Exception> failure = new AtomicReference<>();
     try (var sender = producer(settings)) {
         for (String value : values) {
