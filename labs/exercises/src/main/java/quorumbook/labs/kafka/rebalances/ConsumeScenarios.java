@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import quorumbook.labs.await.Eventually;
 import quorumbook.labs.cluster.ClusterException;
 import quorumbook.labs.cluster.NodeId;
@@ -228,7 +229,7 @@ final class ConsumeScenarios {
 
     /** The task makes polls small, so a few records are already more than one poll returns. */
     static void ordinaryRecords(Case run) throws Exception {
-        OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG), PARTITIONS);
+        OrdinaryTopic topic = new OrdinaryTopic(run, run.data().without(Trait.BACKLOG, Trait.OFFSET_GAP), PARTITIONS);
         WorkerGroup group = new WorkerGroup(run, topic.name());
         CommonJvm jvm = new CommonJvm(run);
         runAndStop(run, jvm, group, group.member("member 1"), () -> topic.awaitProcessed(group));
@@ -240,6 +241,20 @@ final class ConsumeScenarios {
             ends.set(0, ends.get(0) + 1);
             expectCommitted(run, group, ends);
         }
+    }
+
+    /** Among more records, a small poll could end just at the gap, and the next commit would hide a wrong offset. */
+    static void gapInOnlyBatch(Case run) throws Exception {
+        OrdinaryTopic topic = new OrdinaryTopic(
+                run,
+                run.data(),
+                PARTITIONS,
+                empty -> List.of(
+                        new ProducerRecord<>(empty.name(), 0, "ana", "tea"),
+                        new ProducerRecord<>(empty.name(), 0, "ben", "rice")));
+        WorkerGroup group = new WorkerGroup(run, topic.name());
+        runAndStop(run, new CommonJvm(run), group, group.member("member 1"), () -> topic.awaitProcessed(group));
+        expectCommitted(run, group, topic.ends());
     }
 
     private static void runAndStop(Case run, CommonJvm jvm, WorkerGroup group, Worker member, Trial.Action meanwhile)

@@ -121,7 +121,7 @@ final class GivenDatabaseIT {
         Programs pinned = jvms.pinned();
         String timers =
                 "{ for (int i = 0; i < 120; i++) new Timer().schedule(new TimerTask() { public void run() {} }, 600_000); }";
-        start(pinned, timers).awaitEnd(TIMEOUT).orElseThrow();
+        assertThat(start(pinned, timers).awaitEnd(TIMEOUT)).isPresent();
         long full = start(pinned, "1").pid();
 
         assertThat(start(jvms, "1").pid()).isNotEqualTo(full);
