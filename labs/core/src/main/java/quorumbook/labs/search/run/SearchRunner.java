@@ -178,13 +178,20 @@ public final class SearchRunner {
 
     /** Does not use the shortest timeouts, which would blame a large input for being slow. */
     private List<Plan> notPassing(int search, List<Plan> candidates) throws InterruptedException {
-        Duration deadline = executor.now().plus(SHRINKING_LIMIT);
         List<Plan> failed = new ArrayList<>();
         List<Plan> unfinished = new ArrayList<>(candidates);
-        for (CaseResult result : runUntil(deadline, search, candidates, RunMode.SHORT_TIMEOUTS)) {
-            unfinished.remove(result.trace().plan());
-            if (result.failure().isPresent()) {
-                failed.add(result.trace().plan());
+        // On a busy machine, the time may run out before the failing candidate has had its turn.
+        while (failed.isEmpty() && !unfinished.isEmpty()) {
+            Duration deadline = executor.now().plus(SHRINKING_LIMIT);
+            List<CaseResult> results = runUntil(deadline, search, List.copyOf(unfinished), RunMode.SHORT_TIMEOUTS);
+            if (results.isEmpty()) {
+                break;
+            }
+            for (CaseResult result : results) {
+                unfinished.remove(result.trace().plan());
+                if (result.failure().isPresent()) {
+                    failed.add(result.trace().plan());
+                }
             }
         }
         failed.addAll(unfinished);

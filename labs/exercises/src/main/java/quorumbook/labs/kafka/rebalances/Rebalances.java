@@ -76,7 +76,10 @@ public final class Rebalances extends Exercise {
                                 .startedEarly()
                                 .addedLater(),
                         NONE_LOST
-                                .holdsForOrdinaryData("the data is varied", ConsumeScenarios::ordinaryRecords, ConsumeScenarios::gapInOnlyBatch)
+                                .holdsForOrdinaryData(
+                                        "the data is varied",
+                                        ConsumeScenarios::ordinaryRecords,
+                                        ConsumeScenarios::gapInOnlyBatch)
                                 .parallelism(PARALLELISM)
                                 .startedEarly())
                 .extended(KafkaFaults.searches(ConsumeScenarios::groupThatIsNeverStopped)));
