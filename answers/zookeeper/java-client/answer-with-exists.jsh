@@ -9,6 +9,10 @@ Stat put(String path, String text) throws KeeperException, InterruptedException 
 
 String read(String path) throws Exception {
     try (ZooKeeper client = new ZooKeeper(connectString(), 10_000, event -> {})) {
-        return client.exists(path, false) == null ? null : new String(client.getData(path, false, new Stat()), "UTF-8");
+        if (client.exists(path, false) == null) {
+            return null;
+        }
+        byte[] data = client.getData(path, false, new Stat());
+        return data == null ? "" : new String(data, "UTF-8");
     }
 }

@@ -34,6 +34,6 @@ String choose(String pool) throws Exception {
 }
 
 void addServer(String pool, String name) throws Exception {
-    byte[] count = leastUsed(pool).getValue().toString().getBytes();
-    zk.create(pool + "/" + name, count, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    Long count = zk.getChildren(pool, false).isEmpty() ? 0 : leastUsed(pool).getValue();
+    zk.create(pool + "/" + name, count.toString().getBytes(), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 }

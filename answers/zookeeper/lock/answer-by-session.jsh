@@ -1,7 +1,7 @@
 // Without a name of its own: the znode of a session is known by its owner. Events say whether a server answers, and
 // whether the znode is there.
 boolean connected = true;
-boolean deleted = false;
+Set<String> deleted = ConcurrentHashMap.newKeySet();
 long owner(String path) throws Exception {
     Stat stat = zk.exists(path, false);
     return stat == null ? 0 : stat.getEphemeralOwner();
@@ -39,9 +39,11 @@ void work(String lock) throws Exception {
             continue;
         }
     }
-    zk.exists(lock + "/" + mine, event -> deleted = event.getType() == Watcher.Event.EventType.NodeDeleted);
+    zk.exists(lock + "/" + mine, event -> {
+        if (event.getType() == Watcher.Event.EventType.NodeDeleted) deleted.add(mine);
+    });
     report("acquired");
-    if (connected && !deleted) {
+    if (connected && !deleted.contains(mine)) {
         report("use");
         report("released");
         zk.delete(lock + "/" + mine, -1);

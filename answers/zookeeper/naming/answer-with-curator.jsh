@@ -18,13 +18,18 @@ String register(String service, String address) throws Exception {
     String path = client().create()
             .withProtection()
             .withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
-            .forPath(service + "/" + address + "@");
+            .forPath(service + "/instance-", address.getBytes());
     return path.substring(path.length() - 10);
 }
 
-// The address is in the name, so one request is enough.
 List<String> lookup(String service) throws Exception {
-    return client().getChildren().forPath(service).stream()
-            .map(name -> name.substring("_c_".length() + 37, name.indexOf('@')))
-            .collect(Collectors.toList());
+    List<String> addresses = new ArrayList<>();
+    for (String name : client().getChildren().forPath(service)) {
+        try {
+            addresses.add(new String(client().getData().forPath(service + "/" + name)));
+        } catch (KeeperException.NoNodeException gone) {
+            continue;
+        }
+    }
+    return addresses;
 }

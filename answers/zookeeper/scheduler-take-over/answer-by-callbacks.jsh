@@ -62,13 +62,11 @@ class Master implements Watcher {
 
     // A dead worker finishes nothing, so its folder has exactly its unfinished tasks.
     private void moveTasksOf(String worker) throws KeeperException, InterruptedException {
-        List<Op> changes = new ArrayList<>();
+        // One transaction for all tasks could exceed the size limit of a request.
         for (String task : client.getChildren(layout.folder(worker), false)) {
-            changes.add(assignment(task));
-            changes.add(Op.delete(layout.assignment(worker, task), -1));
+            client.multi(List.of(assignment(task), Op.delete(layout.assignment(worker, task), -1)));
         }
-        changes.add(Op.delete(layout.folder(worker), -1));
-        client.multi(changes);
+        client.multi(List.of(Op.delete(layout.folder(worker), -1)));
     }
 
     private boolean isElected() throws KeeperException, InterruptedException {
