@@ -174,17 +174,25 @@ class RecordedOrderTest {
             case "getData ok", "exists ok" ->
                 znodes.containsKey(path)
                         && (request.reply().equals("found") || request.reply().endsWith(znodes.get(path)));
-            case "getChildren ok" ->
-                Set.copyOf(children(request))
-                        .equals(znodes.keySet().stream()
-                                .filter(each -> each.matches(Pattern.quote(path) + "/[^/]+"))
-                                .collect(Collectors.toSet()));
+            case "getChildren ok" -> hasChildren(request, znodes);
             case "create ok" -> znodes.containsKey(path.replaceFirst("[^/]*$", "") + request.reply());
             case "create NodeExists", "setData ok" -> znodes.containsKey(path);
             case "delete ok", "delete NoNode", "getData NoNode", "exists NoNode", "getChildren NoNode" ->
                 !znodes.containsKey(path);
             default -> true;
         };
+    }
+
+    /** A long reply is recorded only up to an ellipsis, which may cut its last name. */
+    private static boolean hasChildren(Event.Requested request, Map<String, String> znodes) {
+        List<String> listed = children(request);
+        Set<String> shown = znodes.keySet().stream()
+                .filter(each -> each.matches(Pattern.quote(request.path()) + "/[^/]+"))
+                .collect(Collectors.toSet());
+        if (request.reply().endsWith("…")) {
+            return shown.containsAll(listed.subList(0, listed.size() - 1));
+        }
+        return shown.equals(Set.copyOf(listed));
     }
 
     private static Stream<StatePanel.Shown> shown(FailurePage page, int step) {

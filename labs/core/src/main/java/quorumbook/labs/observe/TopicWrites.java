@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -22,8 +24,6 @@ import quorumbook.labs.observe.Write.Kind;
 
 /** Reads records and committed offsets from a broker's log segments, which also show when each transaction was committed or aborted. */
 public final class TopicWrites {
-    private static final String FIRST_SEGMENT = "/00000000000000000000.log";
-
     /** The highest key type for offset commits. The other types in the offsets topic describe groups and members (OffsetCommitKey.json). */
     private static final int LAST_OFFSET_KEY_TYPE = 1;
 
@@ -52,18 +52,30 @@ public final class TopicWrites {
     private void readTopic(String topic, BiFunction<String, Record, Optional<Write>> decoder) {
         for (int number = 0; ; number++) {
             String partition = topic + "-" + number;
-            Optional<byte[]> segment = fileReader.apply(partition + FIRST_SEGMENT);
+            Optional<byte[]> segment = segment(partition, 0);
             if (segment.isEmpty()) {
                 return;
             }
-            readSegment(segment.get(), record -> decoder.apply(partition, record));
+            Map<Long, List<Write>> pendingByProducer = new HashMap<>();
+            while (segment.isPresent()) {
+                OptionalLong end =
+                        readSegment(segment.get(), pendingByProducer, record -> decoder.apply(partition, record));
+                segment = end.isPresent() ? segment(partition, end.getAsLong()) : Optional.empty();
+            }
         }
     }
 
-    private void readSegment(byte[] segment, Function<Record, Optional<Write>> decoder) {
-        Map<Long, List<Write>> pendingByProducer = new HashMap<>();
+    private Optional<byte[]> segment(String partition, long firstOffset) {
+        return fileReader.apply(String.format(Locale.ROOT, "%s/%020d.log", partition, firstOffset));
+    }
+
+    /** Returns the offset at which a later segment would begin, or empty if this one has no records. */
+    private OptionalLong readSegment(
+            byte[] segment, Map<Long, List<Write>> pendingByProducer, Function<Record, Optional<Write>> decoder) {
+        OptionalLong end = OptionalLong.empty();
         for (RecordBatch batch :
                 MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
+            end = OptionalLong.of(batch.nextOffset());
             for (Record record : batch) {
                 if (writes.size() > MAX_WRITES) {
                     throw new IllegalStateException("The topics have too many records.");
@@ -82,6 +94,7 @@ public final class TopicWrites {
                 }
             }
         }
+        return end;
     }
 
     private void endTransaction(List<Write> pending, Record marker) {

@@ -42,7 +42,10 @@ class TopicWritesTest {
     private static List<String> read(String partition, MemoryRecords... batches) {
         ByteArrayOutputStream segment = new ByteArrayOutputStream();
         List.of(batches).forEach(batch -> segment.writeBytes(Utils.toArray(batch.buffer())));
-        Map<String, byte[]> disk = Map.of(partition + "/00000000000000000000.log", segment.toByteArray());
+        return read(Map.of(partition + "/00000000000000000000.log", segment.toByteArray()));
+    }
+
+    private static List<String> read(Map<String, byte[]> disk) {
         return TopicWrites.read(Set.of("orders"), file -> Optional.ofNullable(disk.get(file))).stream()
                 .map(write -> "%s %s %s@%s %s%s"
                         .formatted(
@@ -68,6 +71,18 @@ class TopicWritesTest {
                         "11 RECORD_IN_OPEN_TRANSACTION orders-0@1 b",
                         "12 RECORD_ABORTED orders-0@0 a",
                         "13 RECORD orders-0@1 b");
+    }
+
+    @Test
+    void aTransactionMayEndInALaterSegment() {
+        assertThat(read(Map.of(
+                        "orders-0/00000000000000000000.log",
+                        Utils.toArray(inTransaction(0, 7, value(10, "a")).buffer()),
+                        "orders-0/00000000000000000001.log",
+                        Utils.toArray(marker(1, 12, 7, ControlRecordType.COMMIT).buffer()),
+                        "orders-0/00000000000000000002.log",
+                        new byte[0])))
+                .containsExactly("10 RECORD_IN_OPEN_TRANSACTION orders-0@0 a", "12 RECORD orders-0@0 a");
     }
 
     @Test

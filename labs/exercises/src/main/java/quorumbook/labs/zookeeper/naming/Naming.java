@@ -53,7 +53,8 @@ public final class Naming extends Exercise {
                                 .holdsWhen("a restarted instance is still listed", Naming::restartWhileListed)
                                 .budget(6)
                                 .addedLater(),
-                        LISTS_LIVE_INSTANCES.holdsForOrdinaryData("other programs register instances too", Directory::ordinaryAddresses))
+                        LISTS_LIVE_INSTANCES.holdsForOrdinaryData(
+                                "other programs register instances too", Directory::ordinaryAddresses))
                 .extended(ZooKeeperFaults.searches(Naming::registrationSurvives, Naming::lookupSurvives)));
     }
 
