@@ -44,7 +44,7 @@ class ProgramIT extends AtThePrompt {
     private static final String READ = """
             String read(String path) throws Exception {
                 try {
-                    return new String(zk.getData(path, false, null), "UTF-8");
+                    return new String(Objects.requireNonNullElse(zk.getData(path, false, null), new byte[0]), "UTF-8");
                 } catch (KeeperException.NoNodeException e) {
                     return null;
                 }

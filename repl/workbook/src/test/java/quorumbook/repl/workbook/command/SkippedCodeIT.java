@@ -23,7 +23,7 @@ class SkippedCodeIT extends AtThePrompt {
                 }
             }
             String read(String path) throws Exception {
-                return zk.exists(path, false) == null ? null : new String(zk.getData(path, false, null), "UTF-8");
+                return zk.exists(path, false) == null ? null : new String(Objects.requireNonNullElse(zk.getData(path, false, null), new byte[0]), "UTF-8");
             }
             """;
 
