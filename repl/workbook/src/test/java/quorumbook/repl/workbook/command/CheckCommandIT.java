@@ -16,7 +16,7 @@ class CheckCommandIT extends AtThePrompt {
 
         assertThat(dialogue.submit("/check")).isEqualTo(InputResult.FAILED);
 
-        assertThat(screen.phases()).contains("checking: part 1 of 6, case 1: other clients may write first");
+        assertThat(screen.phases()).contains("checking: part 1 of 7, case 1: other clients may write first");
         assertThat(screen.text()).containsPattern("see .*/timeline [0-9]+");
     }
 
